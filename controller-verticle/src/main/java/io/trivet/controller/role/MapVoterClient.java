@@ -40,7 +40,7 @@ final class MapVoterClient implements ReplicaClient {
     }
 
     @Override
-    public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
+    public Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request) {
         if (request instanceof ReplicaRequest.Prepare prepare
                 && prepare.config().epoch() > preparedEpoch) {
             preparedEpoch = prepare.config().epoch();

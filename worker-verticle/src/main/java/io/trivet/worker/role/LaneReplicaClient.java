@@ -37,7 +37,7 @@ final class LaneReplicaClient implements ReplicaClient {
     private int self;
 
     /** Compares requests by identity: a later, equal request needs its own response. */
-    private record Sent(int worker, ReplicaRequest request) {
+    private record Sent(int worker, ReplicaRequest<?> request) {
         @Override
         public boolean equals(Object other) {
             return other instanceof Sent sent && worker == sent.worker && request == sent.request;
@@ -91,7 +91,7 @@ final class LaneReplicaClient implements ReplicaClient {
     }
 
     @Override
-    public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
+    public Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request) {
         RpcRequest.ToReplica call = new RpcRequest.ToReplica(request);
         if (request instanceof ReplicaRequest.ProbeLeader) {
             return sendTwice(worker, call);
@@ -141,7 +141,7 @@ final class LaneReplicaClient implements ReplicaClient {
     }
 
     private Future<ReplicaResponse> sendOnce(int worker, RpcRequest.ToReplica call) {
-        ReplicaRequest request = call.request();
+        ReplicaRequest<?> request = call.request();
         if (worker == self && localReplicas.isPresent()) {
             return localReplicas.get().handle(request);
         }

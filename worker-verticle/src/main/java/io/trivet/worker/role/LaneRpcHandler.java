@@ -111,7 +111,7 @@ final class LaneRpcHandler implements RpcHandler {
     }
 
     /** Fails while the database is unavailable. The leader must not mistake that for a refusal by the acceptor. */
-    private Future<ReplicaResponse> handleReplicaRequest(ReplicaRequest request) {
+    private Future<ReplicaResponse> handleReplicaRequest(ReplicaRequest<?> request) {
         if (request instanceof ReplicaRequest.Accept accept) {
             accept.entries()
                     .forEach(entry -> valueSizes.record(

@@ -61,7 +61,7 @@ public final class ReplicaMessageCodec {
 
     // ---------------------------------------------------------------- requests
 
-    public static void writeRequest(ByteWriter out, ReplicaRequest request) {
+    public static void writeRequest(ByteWriter out, ReplicaRequest<?> request) {
         if (request instanceof ReplicaRequest.Accept accept) {
             out.writeByte(ACCEPT);
             out.writePartition(accept.partition());
@@ -128,7 +128,7 @@ public final class ReplicaMessageCodec {
         }
     }
 
-    public static ReplicaRequest readRequest(ByteReader in) {
+    public static ReplicaRequest<?> readRequest(ByteReader in) {
         int type = in.readByte();
         if (type == CONFIRM) {
             return readConfirm(in);
@@ -190,7 +190,7 @@ public final class ReplicaMessageCodec {
         out.writeBallot(entry.ballot());
     }
 
-    private static ReplicaRequest readConfirm(ByteReader in) {
+    private static ReplicaRequest<?> readConfirm(ByteReader in) {
         List<ReplicaRequest.PartitionBallot> ballots = readPartitionBallots(in);
         require(!ballots.isEmpty(), "confirmation without ballots");
         return new ReplicaRequest.Confirm(ballots);

@@ -68,7 +68,7 @@ public sealed interface RpcRequest<R extends RpcResponse> {
     }
 
     /** A leader's request to a replica. It has no deadline: the replica responds whenever it can. */
-    record ToReplica(ReplicaRequest request) implements RpcRequest<RpcResponse.FromReplica> {
+    record ToReplica(ReplicaRequest<?> request) implements RpcRequest<RpcResponse.FromReplica> {
         @Override
         public boolean isAnsweredBy(RpcResponse response) {
             return response instanceof RpcResponse.FromReplica fromReplica && matchesRequest(fromReplica.response());

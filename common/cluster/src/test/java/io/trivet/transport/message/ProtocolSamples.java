@@ -25,7 +25,7 @@ public class ProtocolSamples extends RowSamples {
         super(seed);
     }
 
-    public List<Supplier<? extends ReplicaRequest>> replicaRequests() {
+    public List<Supplier<? extends ReplicaRequest<?>>> replicaRequests() {
         return List.of(
                 () -> new ReplicaRequest.Prepare(partition(), ballot(), random.nextLong(), config()),
                 () -> new ReplicaRequest.Accept(partition(), ballot(), listOf(4, this::entry)),

@@ -270,7 +270,7 @@ final class RequestFormatTest {
         third.add(FORMAT, name, request);
     }
 
-    private void addToReplica(String name, ReplicaRequest request) {
+    private void addToReplica(String name, ReplicaRequest<?> request) {
         add("replica." + name, new RpcRequest.ToReplica(request));
     }
 

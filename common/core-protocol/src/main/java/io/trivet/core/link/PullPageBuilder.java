@@ -123,8 +123,9 @@ final class PullPageBuilder {
         KeySelection all = new KeySelection.All(from);
         return replicas.handle(new ReplicaRequest.ListKeys(partition, leadership.ballot(), all, settings.scanKeys()))
                 .compose(response -> {
-                    LinkException.require(response instanceof ReplicaResponse.KeyPage, "the leadership has ended");
-                    ReplicaResponse.KeyPage own = (ReplicaResponse.KeyPage) response;
+                    if (!(response instanceof ReplicaResponse.KeyPage own)) {
+                        throw new LinkException("the leadership has ended");
+                    }
                     return witness.exists()
                             ? witness.listKeys(from, settings.scanKeys()).map(other -> List.of(own, other))
                             : Future.succeededFuture(List.of(own));

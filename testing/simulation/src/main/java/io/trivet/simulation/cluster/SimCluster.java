@@ -109,7 +109,7 @@ public final class SimCluster extends TestedCluster {
     }
 
     /** Like {@link #call}, but the response also carries the lineage of the worker's database. */
-    Future<ReplicaResponse> callReplica(SimWorkerProcess caller, int to, ReplicaRequest request) {
+    Future<ReplicaResponse> callReplica(SimWorkerProcess caller, int to, ReplicaRequest<?> request) {
         Promise<ReplicaResponse> promise = Promise.promise();
         int from = caller.node().number();
         digest().addReplicaRequest(from, to, request);

@@ -176,7 +176,7 @@ final class SimControllerProcess {
     }
 
     /** As in production, a voter gets no prepare before it has the map that names the epoch. */
-    private Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
+    private Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request) {
         int epoch = request instanceof ReplicaRequest.Prepare prepare
                 ? prepare.config().epoch()
                 : 0;

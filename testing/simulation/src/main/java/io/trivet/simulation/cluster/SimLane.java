@@ -150,7 +150,7 @@ public final class SimLane implements StallDetectingStorage.Listener {
         }
 
         @Override
-        public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
+        public Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request) {
             if (worker == process.node().number()) {
                 return process.handle(request);
             }
@@ -200,7 +200,7 @@ public final class SimLane implements StallDetectingStorage.Listener {
     @Override
     public void onRecovered() {}
 
-    Future<ReplicaResponse> handle(ReplicaRequest request) {
+    Future<ReplicaResponse> handle(ReplicaRequest<?> request) {
         return replicas.map(open -> open.handle(request))
                 .orElseGet(() -> Promise.<ReplicaResponse>promise().future());
     }

@@ -145,7 +145,7 @@ public final class SimWorkerProcess {
         }
     }
 
-    Future<ReplicaResponse> handle(ReplicaRequest request) {
+    Future<ReplicaResponse> handle(ReplicaRequest<?> request) {
         return serving ? lane(request.partition()).handle(request) : Future.failedFuture("not serving");
     }
 

@@ -52,7 +52,7 @@ public final class RunDigest {
         enabled = true;
     }
 
-    public void addReplicaRequest(int from, int to, ReplicaRequest request) {
+    public void addReplicaRequest(int from, int to, ReplicaRequest<?> request) {
         add(Event.REPLICA_REQUEST, from, to, out -> ReplicaMessageCodec.writeRequest(out, request));
     }
 

@@ -41,8 +41,8 @@ final class ScriptedCluster {
     static final long MAINTENANCE_PAUSE_MILLIS = 20;
 
     /** A request in flight, or its response. */
-    record Message(int from, int to, ReplicaRequest request, Optional<ReplicaResponse> response) {
-        boolean isRequest(Class<? extends ReplicaRequest> kind) {
+    record Message(int from, int to, ReplicaRequest<?> request, Optional<ReplicaResponse> response) {
+        boolean isRequest(Class<? extends ReplicaRequest<?>> kind) {
             return response.isEmpty() && kind.isInstance(request);
         }
 
@@ -59,7 +59,7 @@ final class ScriptedCluster {
     private final List<Runnable> held = new ArrayList<>();
     private Predicate<Message> dropped = message -> false;
     private Predicate<Message> delayed = message -> false;
-    private Predicate<ReplicaRequest> droppedOwn = request -> false;
+    private Predicate<ReplicaRequest<?>> droppedOwn = request -> false;
     private ClusterMap map;
 
     /** Starts with A, B and C as the replicas. */
@@ -134,7 +134,7 @@ final class ScriptedCluster {
     }
 
     /** Drops a worker's requests to its own replica, which {@link #drop} and {@link #hold} leave alone. */
-    void dropOwn(Predicate<ReplicaRequest> filter) {
+    void dropOwn(Predicate<ReplicaRequest<?>> filter) {
         droppedOwn = filter;
     }
 
@@ -168,7 +168,7 @@ final class ScriptedCluster {
         return invariants.violation();
     }
 
-    Future<ReplicaResponse> send(int from, int to, ReplicaRequest request) {
+    Future<ReplicaResponse> send(int from, int to, ReplicaRequest<?> request) {
         Promise<ReplicaResponse> promise = Promise.promise();
         transmit(
                 new Message(from, to, request, Optional.empty()),

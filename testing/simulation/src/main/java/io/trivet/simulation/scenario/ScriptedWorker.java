@@ -109,7 +109,7 @@ final class ScriptedWorker {
         replica.tryToLead(0);
     }
 
-    Future<ReplicaResponse> handle(ReplicaRequest request) {
+    Future<ReplicaResponse> handle(ReplicaRequest<?> request) {
         return replica.handle(request);
     }
 
@@ -247,7 +247,7 @@ final class ScriptedWorker {
         }
 
         @Override
-        public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
+        public Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request) {
             return cluster.send(number, worker, request);
         }
 

@@ -160,7 +160,7 @@ final class SiteScenarios {
                 : Optional.empty();
     }
 
-    private static boolean acceptsKey(ReplicaRequest request) {
+    private static boolean acceptsKey(ReplicaRequest<?> request) {
         return request instanceof ReplicaRequest.Accept accept
                 && accept.entries().stream().anyMatch(entry -> entry.key().equals(KEY));
     }

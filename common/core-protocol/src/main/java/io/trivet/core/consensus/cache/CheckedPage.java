@@ -3,7 +3,6 @@ package io.trivet.core.consensus.cache;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.election.Proposer;
-import io.trivet.core.consensus.election.RetryingRequest;
 import io.trivet.core.consensus.election.Witness;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
@@ -48,9 +47,9 @@ public final class CheckedPage {
     /** Call this only once. */
     public Future<CheckedPage> read(Bytes from, int limit) {
         cache.keysInDoubt().stream().filter(key -> key.compareTo(from) >= 0).forEach(disputed::add);
-        ReplicaRequest read = new ReplicaRequest.ReadRange(proposer.partition(), proposer.ballot(), from, limit);
-        long timeoutMillis = proposer.env().settings().times().quorumTimeoutMillis();
-        return RetryingRequest.sendBulkToOne(proposer, proposer.env().self(), read, timeoutMillis)
+        ReplicaRequest.ReadRange read =
+                new ReplicaRequest.ReadRange(proposer.partition(), proposer.ballot(), from, limit);
+        return proposer.ask(proposer.env().self(), read)
                 .onSuccess(this::addOwnRows)
                 .compose(own -> askWitness(from, last.isPresent() ? ownRows.size() + 1 : limit))
                 .compose(asked -> FutureSequence.forEach(keys(), this::add))
@@ -67,16 +66,15 @@ public final class CheckedPage {
         return last.map(Bytes::successor);
     }
 
-    private void addOwnRows(ReplicaResponse response) {
+    private void addOwnRows(ReplicaResponse.RowPageOrUnreadable response) {
         if (response instanceof ReplicaResponse.Unreadable unreadable) {
             disputed.add(unreadable.key());
             endAt(unreadable.key());
-            return;
-        }
-        ReplicaResponse.RowPage page = (ReplicaResponse.RowPage) response;
-        page.rows().forEach(entry -> ownRows.put(entry.key(), entry.row()));
-        if (page.hasMore()) {
-            endAt(page.rows().get(page.rows().size() - 1).key());
+        } else if (response instanceof ReplicaResponse.RowPage page) {
+            page.rows().forEach(entry -> ownRows.put(entry.key(), entry.row()));
+            if (page.hasMore()) {
+                endAt(page.rows().get(page.rows().size() - 1).key());
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.trivet.core.consensus.election;
 
+import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.QuorumSpace;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
@@ -59,7 +60,7 @@ public final class Proposer {
     Future<Map<Integer, Ballot>> prepare() {
         Map<Integer, Ballot> previous = new TreeMap<>();
         BooleanSupplier hasQuorum = () -> isQuorum(WorkerSet.copyOf(previous.keySet()));
-        Future<Void> local = env.hasAcceptor()
+        Future<?> local = env.hasAcceptor()
                 ? collectPromises(WorkerSet.of(env.self()), previous, () -> true)
                 : Future.succeededFuture();
         return local.compose(done -> hasQuorum.getAsBoolean()
@@ -68,19 +69,41 @@ public final class Proposer {
                 .map(done -> previous);
     }
 
-    private Future<Void> collectPromises(WorkerSet targets, Map<Integer, Ballot> previous, BooleanSupplier isEnough) {
-        long timeoutMillis = timeLimits.electionMillis();
-        return RetryingRequest.send(this, targets, prepareRequest(), timeoutMillis, (worker, response) -> {
-            previous.put(worker, ((ReplicaResponse.Promised) response).previous());
+    private Future<?> collectPromises(WorkerSet targets, Map<Integer, Ballot> previous, BooleanSupplier isEnough) {
+        return newRequest(targets, prepareRequest()).sendUntil((worker, promise) -> {
+            previous.put(worker, promise.previous());
             return isEnough.getAsBoolean();
         });
+    }
+
+    /** Resends the request until the replica answers it. Fails on a timeout, or when this proposer ends. */
+    public <R> Future<R> ask(int worker, ReplicaRequest<R> request) {
+        return newRequest(WorkerSet.of(worker), request).sendUntilAnswered();
+    }
+
+    /** Like {@link #ask}, but gives up sooner, so that an unavailable replica does not delay other background work. */
+    public <R> Future<R> askInBackground(int worker, ReplicaRequest<R> request) {
+        return newRequest(WorkerSet.of(worker), request)
+                .withTimeout(timeLimits.backgroundMillis())
+                .sendUntilAnswered();
+    }
+
+    /** Use this instead of {@link #ask} for several replicas, or for other time limits. It sends nothing yet. */
+    public <R> RetryingRequest<R> newRequest(WorkerSet targets, ReplicaRequest<R> request) {
+        return new RetryingRequest<>(this, targets, request);
+    }
+
+    /** Reads a page of keys from the local replica, for background work. */
+    public Future<ReplicaResponse.KeyPage> listOwnKeys(KeySelection selection) {
+        int limit = env.settings().limits().pageSize();
+        return askInBackground(env.self(), new ReplicaRequest.ListKeys(partition, ballot, selection, limit));
     }
 
     /**
      * Sends a request once. Fails if the replica refuses it, or if this proposer ends before the response arrives. A
      * removed replica is never contacted, because a prepare would make it store rows again.
      */
-    public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
+    public <R> Future<R> sendOnce(int worker, ReplicaRequest<R> request) {
         if (ended || !config.isReplica(worker) || isWithheld(worker, request)) {
             return Future.failedFuture(REFUSED);
         }
@@ -88,7 +111,7 @@ public final class Proposer {
     }
 
     /** A worker that has no room still gets tombstones, because they free space. */
-    private boolean isWithheld(int worker, ReplicaRequest request) {
+    private boolean isWithheld(int worker, ReplicaRequest<?> request) {
         return request instanceof ReplicaRequest.Accept accept
                 && worker != env.self()
                 && space().spares(worker)
@@ -106,7 +129,7 @@ public final class Proposer {
     }
 
     /** Any successful response under this ballot counts as a promise. A confirmation may cover several partitions. */
-    Future<ReplicaResponse> onResponse(int worker, ReplicaRequest request, ReplicaResponse combined) {
+    <R> Future<R> onResponse(int worker, ReplicaRequest<R> request, ReplicaResponse combined) {
         ReplicaResponse response =
                 combined instanceof ReplicaResponse.Confirmed confirmed ? confirmed.forPartition(partition) : combined;
         if (ended) {
@@ -121,7 +144,9 @@ public final class Proposer {
             return Future.failedFuture(REFUSED);
         }
         promised = promised.with(worker);
-        return Future.succeededFuture(response);
+        @SuppressWarnings("unchecked") // A replica that does not refuse a request gives the answer that it declares.
+        R answer = (R) response;
+        return Future.succeededFuture(answer);
     }
 
     /**
@@ -130,7 +155,7 @@ public final class Proposer {
      * <p>An equal promise either belongs to another session, or comes from our own accept overtaking our prepare. It
      * therefore ends only a proposer that is not elected yet (R6).
      */
-    private void onRefusal(int worker, ReplicaRequest request, Ballot by) {
+    private void onRefusal(int worker, ReplicaRequest<?> request, Ballot by) {
         boolean taken = by.equals(ballot) && request instanceof ReplicaRequest.Prepare && !isElected();
         if (by.isAbove(ballot) || taken) {
             ended = true;
@@ -140,7 +165,7 @@ public final class Proposer {
         }
     }
 
-    private void onWrongEpoch(int worker, ReplicaRequest request, ReplicaResponse.WrongEpoch wrong) {
+    private void onWrongEpoch(int worker, ReplicaRequest<?> request, ReplicaResponse.WrongEpoch wrong) {
         int seen = wrong.newest().map(PartitionConfig::epoch).orElse(-1);
         if (seen <= config.epoch() && !(request instanceof ReplicaRequest.Prepare)) {
             prepareAgain(worker);
@@ -152,7 +177,7 @@ public final class Proposer {
             return;
         }
         preparing = preparing.with(worker);
-        send(worker, prepareRequest());
+        sendOnce(worker, prepareRequest());
         env.scheduler().schedule(env.settings().times().resendMillis(), () -> preparing = preparing.without(worker));
     }
 

@@ -96,7 +96,7 @@ public final class ReadConfirmation {
             return proposer.replicas().minus(confirmed);
         }
 
-        void onResponse(int worker, ReplicaRequest confirm, ReplicaResponse response) {
+        void onResponse(int worker, ReplicaRequest.Confirm confirm, ReplicaResponse response) {
             if (!isDone() && proposer.onResponse(worker, confirm, response).succeeded()) {
                 confirmed = confirmed.with(worker);
                 if (proposer.isQuorum(confirmed)) {

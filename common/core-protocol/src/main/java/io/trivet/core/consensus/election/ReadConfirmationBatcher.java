@@ -194,7 +194,7 @@ public final class ReadConfirmationBatcher {
         private void send(Address address, List<Vote> asked) {
             List<ReplicaRequest.PartitionBallot> ballots = new ArrayList<>(asked.size());
             asked.forEach(vote -> ballots.add(vote.proposer().partitionBallot()));
-            ReplicaRequest confirm = new ReplicaRequest.Confirm(ballots);
+            ReplicaRequest.Confirm confirm = new ReplicaRequest.Confirm(ballots);
             env.client().send(address.worker, confirm).onSuccess(response -> {
                 asked.forEach(vote -> vote.onResponse(address.worker, confirm, response));
                 onResponse(address.worker);

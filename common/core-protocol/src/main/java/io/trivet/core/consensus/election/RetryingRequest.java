@@ -1,187 +1,128 @@
 package io.trivet.core.consensus.election;
 
 import io.trivet.core.Scheduler.Cancellable;
-import io.trivet.core.consensus.protocol.ConsensusSettings;
-import io.trivet.core.consensus.protocol.KeySelection;
-import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
-import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.util.function.Function;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Sends a request to replicas and resends it with backoff until enough of them have responded. It fails on a timeout,
- * or when the proposer ends. Responses arrive through futures, so a late response cannot count for a later request.
+ * Sends a request to replicas and resends it with backoff until enough of them have answered. It fails on a timeout, or
+ * when the proposer ends. Answers arrive through futures, so a late answer cannot count for a later request.
+ *
+ * <p>The kind of the request selects the timeout and the resends, unless you override them before you send it.
  */
-public final class RetryingRequest {
+public final class RetryingRequest<R> {
     private static final ConsensusException TIMED_OUT = new ConsensusException("too few replicas responded in time");
+    private static final long BY_KIND = -1;
 
-    /** Receives the first successful response of each replica. */
+    /** Receives the first answer of each replica. */
     @FunctionalInterface
-    public interface Listener {
-        boolean isEnough(int worker, ReplicaResponse response);
+    public interface Listener<R> {
+        boolean isEnough(int worker, R answer);
     }
 
     private final Proposer proposer;
     private final WorkerSet targets;
-    private final ReplicaRequest request;
-    private final Listener listener;
-    private final Promise<Void> done = Promise.promise();
-    private final long deadlineMillis;
-    private WorkerSet answered = WorkerSet.empty();
+    private final ReplicaRequest<R> request;
+    private final Promise<R> done = Promise.promise();
     private WorkerSet asked;
-    private long delayMillis;
+    private WorkerSet answered = WorkerSet.empty();
+    private long deadlineMillis;
+    private long delayMillis = BY_KIND;
     private Cancellable timer = () -> {};
 
-    private RetryingRequest(
-            Proposer proposer,
-            WorkerSet first,
-            WorkerSet targets,
-            ReplicaRequest request,
-            long timeoutMillis,
-            Listener listener,
-            long delayMillis) {
+    RetryingRequest(Proposer proposer, WorkerSet targets, ReplicaRequest<R> request) {
         this.proposer = proposer;
-        this.asked = first;
         this.targets = targets;
         this.request = request;
-        this.listener = listener;
-        this.deadlineMillis = proposer.env().scheduler().nowMillis() + timeoutMillis;
-        this.delayMillis = delayMillis;
+        this.asked = targets;
+        this.deadlineMillis = nowMillis() + proposer.timeLimits().timeoutMillis(request);
     }
 
-    public static Future<Void> send(
-            Proposer proposer, WorkerSet targets, ReplicaRequest request, long timeoutMillis, Listener listener) {
-        long delayMillis = proposer.timeLimits().firstResendMillis(targets);
-        return new RetryingRequest(proposer, targets, targets, request, timeoutMillis, listener, delayMillis).start();
+    /** Asks only these replicas at first. The resends go to all targets. */
+    public RetryingRequest<R> startingWith(WorkerSet first) {
+        asked = first;
+        return this;
     }
 
-    /** Asks the {@code first} replicas, and all others only with the resends. */
-    public static Future<Void> sendInTurn(
-            Proposer proposer, WorkerSet first, ReplicaRequest request, long timeoutMillis, Listener listener) {
-        long delayMillis = proposer.timeLimits().firstResendMillis(first);
-        return new RetryingRequest(proposer, first, proposer.replicas(), request, timeoutMillis, listener, delayMillis)
-                .start();
+    public RetryingRequest<R> withTimeout(long millis) {
+        deadlineMillis = nowMillis() + millis;
+        return this;
     }
 
-    /** Asks the other targets only once the {@code first} replicas are late for the current load. */
-    static Future<Void> sendHedged(
-            Proposer proposer, WorkerSet first, WorkerSet targets, ReplicaRequest request, Listener listener) {
-        ReplicaEnvironment env = proposer.env();
-        long timeoutMillis = env.settings().times().quorumTimeoutMillis();
-        long delayMillis = proposer.timeLimits().hedgeMillis();
-        return new RetryingRequest(proposer, first, targets, request, timeoutMillis, listener, delayMillis).start();
+    public RetryingRequest<R> withFirstResendAfter(long millis) {
+        delayMillis = millis;
+        return this;
     }
 
-    /**
-     * Sends an expensive request. Resends are rare, because they would overload a slow replica. Only the {@code first}
-     * replicas get the initial request, while resends go to all targets.
-     */
-    public static Future<Void> sendBulk(
-            Proposer proposer,
-            WorkerSet first,
-            WorkerSet targets,
-            ReplicaRequest request,
-            long timeoutMillis,
-            Listener listener) {
-        long delayMillis = proposer.env().settings().times().maxResendMillis();
-        return new RetryingRequest(proposer, first, targets, request, timeoutMillis, listener, delayMillis).start();
+    /** Sends the request, and returns the first answer of any replica. */
+    public Future<R> sendUntilAnswered() {
+        return sendUntil((worker, answer) -> true);
     }
 
-    public static Future<Void> sendUntil(
-            Proposer proposer,
-            WorkerSet targets,
-            ReplicaRequest request,
-            long timeoutMillis,
-            Predicate<WorkerSet> enough) {
-        WorkerSet[] answered = {WorkerSet.empty()};
-        return send(proposer, targets, request, timeoutMillis, (worker, response) -> {
-            answered[0] = answered[0].with(worker);
-            return enough.test(answered[0]);
-        });
-    }
-
-    public static Future<ReplicaResponse> sendToOne(
-            Proposer proposer, int worker, ReplicaRequest request, long timeoutMillis) {
-        return firstResponse(listener -> send(proposer, WorkerSet.of(worker), request, timeoutMillis, listener));
-    }
-
-    public static Future<ReplicaResponse> sendBulkToOne(
-            Proposer proposer, int worker, ReplicaRequest request, long timeoutMillis) {
-        WorkerSet only = WorkerSet.of(worker);
-        return firstResponse(listener -> sendBulk(proposer, only, only, request, timeoutMillis, listener));
-    }
-
-    /** Reads a page of keys from the proposer's own replica. */
-    public static Future<ReplicaResponse.KeyPage> listOwnKeys(Proposer proposer, KeySelection selection) {
-        ConsensusSettings settings = proposer.env().settings();
-        ReplicaRequest request = new ReplicaRequest.ListKeys(
-                proposer.partition(),
-                proposer.ballot(),
-                selection,
-                settings.limits().pageSize());
-        return sendBulkToOne(
-                        proposer,
-                        proposer.env().self(),
-                        request,
-                        proposer.timeLimits().backgroundMillis())
-                .map(ReplicaResponse.KeyPage.class::cast);
-    }
-
-    static Future<ReplicaResponse> firstResponse(Function<Listener, Future<Void>> sender) {
-        Promise<ReplicaResponse> found = Promise.promise();
-        sender.apply((from, response) -> {
-                    found.tryComplete(response);
-                    return true;
+    /** Sends the request until enough replicas have answered, and returns the answer of each. */
+    public Future<Map<Integer, R>> collectUntil(Predicate<WorkerSet> areEnough) {
+        Map<Integer, R> answers = new TreeMap<>();
+        return sendUntil((worker, answer) -> {
+                    answers.put(worker, answer);
+                    return areEnough.test(answered);
                 })
-                .onFailure(found::tryFail);
-        return found.future();
+                .map(answers);
     }
 
-    private Future<Void> start() {
-        sendToMissing();
+    /** Sends the request until the listener has enough answers, and returns the last one. */
+    public Future<R> sendUntil(Listener<R> listener) {
+        if (delayMillis == BY_KIND) {
+            delayMillis = proposer.timeLimits().firstResendMillis(request, asked);
+        }
+        sendToMissing(listener);
         return done.future();
     }
 
-    private void sendToMissing() {
+    private void sendToMissing(Listener<R> listener) {
         for (int i = 0; i < asked.size(); i++) {
             int worker = asked.get(i);
             if (!answered.contains(worker)) {
-                proposer.send(worker, request).onSuccess(response -> onResponse(worker, response));
+                proposer.sendOnce(worker, request).onSuccess(answer -> onAnswer(worker, answer, listener));
             }
         }
         if (!isDone()) {
-            timer = proposer.env().scheduler().schedule(delayMillis, this::onTimer);
+            timer = proposer.env().scheduler().schedule(delayMillis, () -> onTimer(listener));
         }
     }
 
-    private void onTimer() {
+    private void onTimer(Listener<R> listener) {
         if (proposer.hasEnded()) {
             done.tryFail(ConsensusException.LEADERSHIP_ENDED);
-        } else if (proposer.env().scheduler().nowMillis() >= deadlineMillis) {
+        } else if (nowMillis() >= deadlineMillis) {
             done.tryFail(TIMED_OUT);
         } else {
             delayMillis = proposer.timeLimits().nextResendMillis(delayMillis);
             asked = targets;
-            sendToMissing();
+            sendToMissing(listener);
         }
     }
 
-    private void onResponse(int worker, ReplicaResponse response) {
+    private void onAnswer(int worker, R answer, Listener<R> listener) {
         if (isDone() || answered.contains(worker)) {
             return;
         }
         answered = answered.with(worker);
-        if (listener.isEnough(worker, response)) {
+        if (listener.isEnough(worker, answer)) {
             timer.cancel();
-            done.tryComplete();
+            done.tryComplete(answer);
         } else if (answered.size() == targets.size()) {
             timer.cancel();
             done.tryFail(TIMED_OUT);
         }
+    }
+
+    private long nowMillis() {
+        return proposer.env().scheduler().nowMillis();
     }
 
     private boolean isDone() {

@@ -60,21 +60,23 @@ public final class Witness {
     }
 
     /** Asks the preferred voter, and the others only if that voter is late, or was late recently. */
-    public Future<ReplicaResponse> ask(ReplicaRequest request) {
+    public <R> Future<R> ask(ReplicaRequest<R> request) {
         ReplicaClient client = proposer.env().client();
         // Among distant voters, the nearest one answers first.
         boolean asksAll = nowMillis() < asksAllUntil
                 || client.isUnreachable(preferred)
                 || client.health().roundTrips().longestMillis() > 0;
         WorkerSet first = asksAll ? voters : WorkerSet.of(preferred);
-        return RetryingRequest.firstResponse(listener ->
-                RetryingRequest.sendHedged(proposer, first, voters, request, (voter, response) -> {
+        return proposer.newRequest(voters, request)
+                .startingWith(first)
+                .withFirstResendAfter(proposer.timeLimits().hedgeMillis())
+                .sendUntil((voter, answer) -> {
                     lastAnswered = voter;
                     if (!first.contains(voter)) {
                         asksAllUntil = nowMillis() + ASK_ALL_MILLIS;
                     }
-                    return listener.isEnough(voter, response);
-                }));
+                    return true;
+                });
     }
 
     private long nowMillis() {
@@ -83,12 +85,11 @@ public final class Witness {
 
     /** Returns a page of a voter's keys. A cheap request first finds a voter that is up, so that only one scans. */
     public Future<ReplicaResponse.KeyPage> listKeys(Bytes from, int limit) {
-        ReplicaRequest list =
+        ReplicaRequest.ListKeys list =
                 new ReplicaRequest.ListKeys(proposer.partition(), proposer.ballot(), new KeySelection.All(from), limit);
-        long timeoutMillis = proposer.env().settings().times().quorumTimeoutMillis();
         return ask(proposer.confirmRequest())
-                .compose(found -> RetryingRequest.firstResponse(listener -> RetryingRequest.sendBulk(
-                        proposer, WorkerSet.of(lastAnswered), voters, list, timeoutMillis, listener)))
-                .map(ReplicaResponse.KeyPage.class::cast);
+                .compose(found -> proposer.newRequest(voters, list)
+                        .startingWith(WorkerSet.of(lastAnswered))
+                        .sendUntilAnswered());
     }
 }

@@ -28,7 +28,7 @@ final class AcceptRound {
     private final Row row;
 
     /** One object for all resends. The client recognizes it, and does not repeat it to a replica that is only slow. */
-    private final ReplicaRequest accept;
+    private final ReplicaRequest.Accept accept;
 
     private final Promise<Void> chosen = Promise.promise();
     private WorkerSet stored = WorkerSet.empty();
@@ -52,8 +52,8 @@ final class AcceptRound {
         settlingRound = sent.unsettled().onWriteStarted();
         sent.observers().onSent(queue.key(), row);
         sendToMissing(
-                leadership.timeLimits().firstResendMillis(proposer.replicas()),
-                leadership.nowMillis() + leadership.settings().times().quorumTimeoutMillis());
+                leadership.timeLimits().firstResendMillis(accept, proposer.replicas()),
+                leadership.nowMillis() + leadership.timeLimits().timeoutMillis(accept));
         return chosen.future();
     }
 
@@ -61,8 +61,7 @@ final class AcceptRound {
         for (int i = 0; i < proposer.replicas().size(); i++) {
             int worker = proposer.replicas().get(i);
             if (!stored.contains(worker)) {
-                proposer.send(worker, accept)
-                        .onSuccess(response -> onAccepted(worker, (ReplicaResponse.Accepted) response));
+                proposer.sendOnce(worker, accept).onSuccess(accepted -> onAccepted(worker, accepted));
             }
         }
         timer = leadership.env().scheduler().schedule(delayMillis, () -> onTimer(delayMillis, deadlineMillis));

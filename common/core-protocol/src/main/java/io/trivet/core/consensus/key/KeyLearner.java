@@ -8,6 +8,8 @@ import io.trivet.core.consensus.election.Witness;
 import io.trivet.core.consensus.protocol.KeyInDoubtException;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaResponse.RowsOrUnreadable;
+import io.trivet.core.consensus.protocol.ReplicaResponse.StampOrUnreadable;
 import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.consensus.tracking.MissedWrites;
 import io.trivet.core.data.PurgeWatermark;
@@ -64,15 +66,14 @@ final class KeyLearner {
     }
 
     private Future<Void> readOwnRow() {
-        Future<ReplicaResponse> witness = proposer.witness()
+        Future<StampOrUnreadable> witness = proposer.witness()
                 .ask(new ReplicaRequest.ReadStamp(proposer.partition(), proposer.ballot(), queue.key()));
-        return RetryingRequest.sendToOne(
-                        proposer, leadership.env().self(), proposer.readRequest(queue.key()), quorumTimeoutMillis())
+        return proposer.ask(leadership.env().self(), proposer.readRequest(queue.key()))
                 .compose(own ->
                         fitsInMemory(own) ? witness.compose(stamp -> useIfEqual(own, stamp)) : retryWhenMemoryIsFree());
     }
 
-    private Future<Void> useIfEqual(ReplicaResponse own, ReplicaResponse witness) {
+    private Future<Void> useIfEqual(RowsOrUnreadable own, StampOrUnreadable witness) {
         if (own instanceof ReplicaResponse.Rows rows
                 && witness.equals(new ReplicaResponse.Stamp(rows.first().map(Row::stamp)))) {
             return use(rows.first(), true);
@@ -83,7 +84,8 @@ final class KeyLearner {
 
     private Future<Void> readAllReplicas(boolean ownRowIsChosen) {
         RowVote vote = new RowVote(proposer, ownRowIsChosen);
-        return ask(vote, proposer.replicas(), quorumTimeoutMillis(), vote::hasEnoughAnswers)
+        return newRead(proposer.replicas())
+                .sendUntil(countIn(vote, vote::hasEnoughAnswers))
                 .compose(enough -> missingBytes > 0
                         ? retryWhenMemoryIsFree()
                         : loadWatermark(vote)
@@ -91,15 +93,18 @@ final class KeyLearner {
                                 .compose(asked -> missingBytes > 0 ? retryWhenMemoryIsFree() : decide(vote)));
     }
 
-    private Future<Void> ask(RowVote vote, WorkerSet replicas, long timeoutMillis, BooleanSupplier isEnough) {
-        ReplicaRequest read = proposer.readRequest(queue.key());
-        return RetryingRequest.send(proposer, replicas, read, timeoutMillis, (worker, response) -> {
+    private RetryingRequest<RowsOrUnreadable> newRead(WorkerSet replicas) {
+        return proposer.newRequest(replicas, proposer.readRequest(queue.key()));
+    }
+
+    private RetryingRequest.Listener<RowsOrUnreadable> countIn(RowVote vote, BooleanSupplier isEnough) {
+        return (worker, response) -> {
             if (!fitsInMemory(response)) {
                 return true;
             }
             vote.add(worker, response);
             return isEnough.getAsBoolean();
-        });
+        };
     }
 
     /** The watermark itself and the cluster map are never purged. */
@@ -118,11 +123,9 @@ final class KeyLearner {
         if (remaining.isEmpty() || !vote.isDisputed()) {
             return Future.succeededFuture();
         }
-        return ask(
-                        vote,
-                        remaining,
-                        leadership.timeLimits().repairMillis(),
-                        () -> vote.answered().containsAll(remaining))
+        return newRead(remaining)
+                .withTimeout(leadership.timeLimits().repairMillis())
+                .sendUntil(countIn(vote, () -> vote.answered().containsAll(remaining)))
                 .transform(answeredOrLate -> loadWatermark(vote));
     }
 
@@ -185,7 +188,7 @@ final class KeyLearner {
     }
 
     /** The size of a value is unknown until it arrives. A value that does not fit in memory is read again later. */
-    private boolean fitsInMemory(ReplicaResponse response) {
+    private boolean fitsInMemory(RowsOrUnreadable response) {
         int size = response instanceof ReplicaResponse.Rows rows
                 ? rows.first().map(found -> found.state().variableBytes()).orElse(0)
                 : 0;
@@ -205,7 +208,8 @@ final class KeyLearner {
     }
 
     private Future<Void> retryWhenMemoryIsFree() {
-        return retryWhenMemoryIsFree(leadership.nowMillis() + quorumTimeoutMillis());
+        return retryWhenMemoryIsFree(
+                leadership.nowMillis() + leadership.settings().times().quorumTimeoutMillis());
     }
 
     private Future<Void> retryWhenMemoryIsFree(long deadlineMillis) {
@@ -219,9 +223,5 @@ final class KeyLearner {
                     }
                     return tryReserve() ? read() : retryWhenMemoryIsFree(deadlineMillis);
                 });
-    }
-
-    private long quorumTimeoutMillis() {
-        return leadership.settings().times().quorumTimeoutMillis();
     }
 }

@@ -2,7 +2,6 @@ package io.trivet.core.consensus.key;
 
 import io.trivet.core.consensus.election.ConsensusException;
 import io.trivet.core.consensus.election.Leadership;
-import io.trivet.core.consensus.election.RetryingRequest;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.RowDamage;
@@ -37,7 +36,7 @@ final class LocalRepair {
         if (attempt > MAX_ATTEMPTS) {
             return Future.failedFuture(new ConsensusException("the local replica did not store the chosen row"));
         }
-        return send(leadership.proposer().readRequest(queue.key()))
+        return askOwnReplica(leadership.proposer().readRequest(queue.key()))
                 .compose(response -> response instanceof ReplicaResponse.Rows rows
                         ? reconcile(rows.first())
                         : replaceUnreadableRow())
@@ -66,16 +65,14 @@ final class LocalRepair {
 
     private Future<Void> store(Row row) {
         sentKeys.add(queue.key());
-        ReplicaRequest accept = leadership.proposer().acceptRequest(queue.key(), row);
-        return send(accept).map(response -> {
-            boolean stored = ((ReplicaResponse.Accepted) response).stored().get(0);
-            queue.chosenRow().onLocalAccept(row, stored);
-            return null;
-        });
+        return askOwnReplica(leadership.proposer().acceptRequest(queue.key(), row))
+                .map(accepted -> {
+                    queue.chosenRow().onLocalAccept(row, accepted.stored().get(0));
+                    return null;
+                });
     }
 
-    private Future<ReplicaResponse> send(ReplicaRequest request) {
-        long timeoutMillis = leadership.settings().times().quorumTimeoutMillis();
-        return RetryingRequest.sendToOne(leadership.proposer(), leadership.env().self(), request, timeoutMillis);
+    private <R> Future<R> askOwnReplica(ReplicaRequest<R> request) {
+        return leadership.proposer().ask(leadership.env().self(), request);
     }
 }

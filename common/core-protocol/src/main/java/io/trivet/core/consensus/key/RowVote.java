@@ -45,7 +45,7 @@ final class RowVote {
     }
 
     /** An unreadable row counts for no quorum, because it may have been the newest row (D4). */
-    void add(int worker, ReplicaResponse response) {
+    void add(int worker, ReplicaResponse.RowsOrUnreadable response) {
         answered = answered.with(worker);
         if (response instanceof ReplicaResponse.Rows found) {
             rows.put(worker, found.first());

@@ -4,7 +4,6 @@ import io.trivet.core.FutureSequence;
 import io.trivet.core.consensus.cache.KeyCache;
 import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.election.Proposer;
-import io.trivet.core.consensus.election.RetryingRequest;
 import io.trivet.core.consensus.protocol.KeyInDoubtException;
 import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaResponse.RowSummary;
@@ -67,7 +66,9 @@ final class ExpirySweep {
         comparison = Optional.empty();
         replicaProbe = Optional.empty();
         KeySelection due = nextPage.orElseGet(() -> KeySelection.Due.until(leadership.wallClockMillis()));
-        return RetryingRequest.listOwnKeys(leadership.proposer(), due)
+        return leadership
+                .proposer()
+                .listOwnKeys(due)
                 .compose(page -> visit(page.keys()).map(page))
                 .map(page -> {
                     workMillis += leadership.nowMillis() - startMillis;
@@ -169,13 +170,10 @@ final class ExpirySweep {
     private Future<Void> probeAllReplicas() {
         if (replicaProbe.isEmpty()) {
             Proposer proposer = leadership.proposer();
-            long timeoutMillis = leadership.timeLimits().backgroundMillis();
-            replicaProbe = Optional.of(RetryingRequest.sendUntil(
-                    proposer,
-                    proposer.replicas(),
-                    proposer.confirmRequest(),
-                    timeoutMillis,
-                    answered -> TombstonePurge.isEnough(leadership, answered)));
+            replicaProbe = Optional.of(proposer.newRequest(proposer.replicas(), proposer.confirmRequest())
+                    .withTimeout(leadership.timeLimits().backgroundMillis())
+                    .collectUntil(answered -> TombstonePurge.isEnough(leadership, answered))
+                    .mapEmpty());
         }
         return replicaProbe.get();
     }

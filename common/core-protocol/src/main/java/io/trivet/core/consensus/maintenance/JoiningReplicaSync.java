@@ -5,11 +5,10 @@ import io.trivet.core.consensus.cache.CheckedPage;
 import io.trivet.core.consensus.cache.KeyCache;
 import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.election.Proposer;
-import io.trivet.core.consensus.election.RetryingRequest;
 import io.trivet.core.consensus.key.KeyQueue;
 import io.trivet.core.consensus.protocol.KeyInDoubtException;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
-import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaResponse.Accepted;
 import io.trivet.core.consensus.tracking.SentKeyFilter;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
@@ -20,9 +19,7 @@ import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.IntFunction;
 
 /**
@@ -75,13 +72,9 @@ final class JoiningReplicaSync {
         if (missing.isEmpty()) {
             return Future.succeededFuture();
         }
-        long timeoutMillis = leadership.timeLimits().electionMillis();
-        return RetryingRequest.send(
-                proposer,
-                missing,
-                proposer.prepareRequest(),
-                timeoutMillis,
-                (worker, response) -> proposer.promised().containsAll(missing));
+        return proposer.newRequest(missing, proposer.prepareRequest())
+                .sendUntil((worker, promise) -> proposer.promised().containsAll(missing))
+                .mapEmpty();
     }
 
     /**
@@ -143,21 +136,14 @@ final class JoiningReplicaSync {
         WorkerSet missing = config.joiningReplicas().minus(storing);
         boolean missingAreEnough = !missing.isEmpty() && isEnough(config, storing.union(missing));
         entries.forEach(entry -> sentKeys.add(entry.key()));
-        ReplicaRequest accept = new ReplicaRequest.Accept(proposer.partition(), proposer.ballot(), entries);
-        Map<Integer, List<Boolean>> responses = new TreeMap<>();
-        return RetryingRequest.sendBulk(
-                        proposer,
-                        missingAreEnough ? missing : config.nextVoters(),
-                        config.nextVoters(),
-                        accept,
-                        leadership.settings().times().quorumTimeoutMillis(),
-                        (worker, response) -> {
-                            responses.put(worker, ((ReplicaResponse.Accepted) response).stored());
-                            return isEnough(config, storing.union(WorkerSet.copyOf(responses.keySet())));
-                        })
-                .compose(enough -> FutureSequence.forEach(
-                        responses.entrySet(),
-                        response -> repairSuperseded(proposer, response.getKey(), entries, response.getValue())));
+        ReplicaRequest.Accept accept = new ReplicaRequest.Accept(proposer.partition(), proposer.ballot(), entries);
+        return proposer.newRequest(config.nextVoters(), accept)
+                .startingWith(missingAreEnough ? missing : config.nextVoters())
+                .withFirstResendAfter(proposer.timeLimits().bulkResendMillis())
+                .collectUntil(answered -> isEnough(config, storing.union(answered)))
+                .compose(answers -> FutureSequence.forEach(
+                        answers.entrySet(),
+                        answer -> repairSuperseded(proposer, answer.getKey(), entries, answer.getValue())));
     }
 
     private boolean isEnough(PartitionConfig config, WorkerSet storing) {
@@ -167,11 +153,10 @@ final class JoiningReplicaSync {
     }
 
     /** The replica has a newer row for a superseded key. That row is either a concurrent write or an orphan. */
-    private Future<Void> repairSuperseded(
-            Proposer proposer, int worker, List<Row.Entry> entries, List<Boolean> stored) {
+    private Future<Void> repairSuperseded(Proposer proposer, int worker, List<Row.Entry> entries, Accepted accepted) {
         List<Bytes> keys = new ArrayList<>();
         for (int i = 0; i < entries.size(); i++) {
-            if (!stored.get(i)) {
+            if (!accepted.stored().get(i)) {
                 keys.add(entries.get(i).key());
             }
         }

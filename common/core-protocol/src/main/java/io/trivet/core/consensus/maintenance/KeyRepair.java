@@ -4,13 +4,13 @@ import io.trivet.core.consensus.cache.KeyCache;
 import io.trivet.core.consensus.election.ConsensusException;
 import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.election.Proposer;
-import io.trivet.core.consensus.election.RetryingRequest;
 import io.trivet.core.consensus.key.ChosenRow;
 import io.trivet.core.consensus.key.KeyQueue;
 import io.trivet.core.consensus.protocol.KeyInDoubtException;
 import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaResponse.RowsOrUnreadable;
 import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.consensus.tracking.SentRows;
 import io.trivet.core.data.Bytes;
@@ -47,10 +47,7 @@ final class KeyRepair {
         if (proposer.env().client().isUnreachable(worker) || proposer.space().postponesRepairOf(worker)) {
             return Future.failedFuture(UNREACHABLE);
         }
-        ReplicaRequest confirm = proposer.confirmRequest();
-        return RetryingRequest.sendToOne(
-                        proposer, worker, confirm, leadership.timeLimits().backgroundMillis())
-                .mapEmpty();
+        return proposer.askInBackground(worker, proposer.confirmRequest()).mapEmpty();
     }
 
     /** Returns a comparison with the leader's own replica, which passes on each key that may differ. */
@@ -87,7 +84,7 @@ final class KeyRepair {
     }
 
     /** Recent writes and lost purges cause differences too. But all replicas once had a row that is settled. */
-    private Future<Boolean> isWrong(KeyQueue queue, ReplicaResponse response, boolean wasStoredLocally) {
+    private Future<Boolean> isWrong(KeyQueue queue, RowsOrUnreadable response, boolean wasStoredLocally) {
         ChosenRow known = queue.chosenRow();
         if (!(response instanceof ReplicaResponse.Rows rows) || known.isSameAs(rows.first()) || !wasStoredLocally) {
             return Future.succeededFuture(false);
@@ -105,8 +102,7 @@ final class KeyRepair {
 
     private Future<Boolean> isSettled(int replica, Bytes key) {
         KeySelection unsettled = new KeySelection.Unsettled(key);
-        return send(replica, new ReplicaRequest.ListKeys(proposer.partition(), proposer.ballot(), unsettled, 1))
-                .map(ReplicaResponse.KeyPage.class::cast)
+        return ask(replica, new ReplicaRequest.ListKeys(proposer.partition(), proposer.ballot(), unsettled, 1))
                 .map(page -> !page.equals(ReplicaResponse.KeyPage.ALL_UNSETTLED)
                         && page.keys().stream().noneMatch(first -> first.key().equals(key)));
     }
@@ -128,12 +124,12 @@ final class KeyRepair {
                 }));
     }
 
-    private Future<ReplicaResponse> read(Bytes key) {
-        return send(worker, proposer.readRequest(key));
+    private Future<RowsOrUnreadable> read(Bytes key) {
+        return ask(worker, proposer.readRequest(key));
     }
 
     /** The known row has come from at least two replicas, so a newer row here was never chosen, or is purged (D1). */
-    private Future<Void> reconcile(KeyQueue queue, ReplicaResponse response) {
+    private Future<Void> reconcile(KeyQueue queue, RowsOrUnreadable response) {
         if (!(response instanceof ReplicaResponse.Rows rows)) {
             return replaceUnreadableRow(queue);
         }
@@ -163,15 +159,17 @@ final class KeyRepair {
     /** Returns whether the replica has stored the chosen row. */
     private Future<Boolean> push(KeyQueue queue) {
         sent.keys().add(queue.key());
-        return send(
-                        worker,
-                        proposer.acceptRequest(
-                                queue.key(), queue.chosenRow().row().orElseThrow()))
-                .map(response -> ((ReplicaResponse.Accepted) response).stored().get(0));
+        Row row = queue.chosenRow().row().orElseThrow();
+        return ask(worker, proposer.acceptRequest(queue.key(), row))
+                .map(accepted -> accepted.stored().get(0));
     }
 
-    private Future<ReplicaResponse> send(int replica, ReplicaRequest request) {
-        return RetryingRequest.sendToOne(
-                proposer, replica, request, leadership.timeLimits().repairMillis());
+    /** Each request is about one key, so even a scan is quick. */
+    private <R> Future<R> ask(int replica, ReplicaRequest<R> request) {
+        WorkerSet target = WorkerSet.of(replica);
+        return proposer.newRequest(target, request)
+                .withTimeout(proposer.timeLimits().repairMillis())
+                .withFirstResendAfter(proposer.timeLimits().quickResendMillis(target))
+                .sendUntilAnswered();
     }
 }

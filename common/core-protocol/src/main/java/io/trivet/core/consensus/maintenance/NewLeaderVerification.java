@@ -4,7 +4,6 @@ import io.trivet.core.FutureSequence;
 import io.trivet.core.consensus.cache.KeyCache;
 import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.election.Proposer;
-import io.trivet.core.consensus.election.RetryingRequest;
 import io.trivet.core.consensus.key.KeyQueue;
 import io.trivet.core.consensus.protocol.KeyInDoubtException;
 import io.trivet.core.consensus.protocol.KeySelection;
@@ -87,22 +86,20 @@ final class NewLeaderVerification {
     }
 
     /** Waits until the local replica and a quorum have answered. Replicas that lack many rows are asked last. */
-    private Future<Void> findQuorum() {
+    private Future<?> findQuorum() {
         WorkerSet filled = withoutJoining(proposer.replicas());
         WorkerHealth health = leadership.env().client().health();
         WorkerSet upToDate = WorkerSet.of(filled.stream()
                         .filter(worker -> !health.isCatchingUp(worker))
                         .toArray())
                 .with(leadership.env().self());
-        return RetryingRequest.sendInTurn(
-                proposer,
-                Stream.of(upToDate, filled)
-                        .filter(proposer::isQuorum)
-                        .findFirst()
-                        .orElse(proposer.replicas()),
-                proposer.confirmRequest(),
-                leadership.settings().times().quorumTimeoutMillis(),
-                (worker, response) -> {
+        WorkerSet first = Stream.of(upToDate, filled)
+                .filter(proposer::isQuorum)
+                .findFirst()
+                .orElse(proposer.replicas());
+        return proposer.newRequest(proposer.replicas(), proposer.confirmRequest())
+                .startingWith(first)
+                .sendUntil((worker, confirmed) -> {
                     answered = answered.with(worker);
                     return answered.contains(leadership.env().self()) && proposer.isQuorum(answered);
                 });
@@ -115,7 +112,7 @@ final class NewLeaderVerification {
 
     /** The leader must resolve these intents, and lists must not trust the stored rows of their keys (T10). */
     private Future<Optional<KeySelection>> loadIntents(KeySelection selection) {
-        return RetryingRequest.listOwnKeys(proposer, selection)
+        return proposer.listOwnKeys(selection)
                 .compose(page -> FutureSequence.forEachInBatches(page.keys(), stored -> learn(stored.key()))
                         .map(page.hasMore() ? Optional.of(selection.after(page.last())) : Optional.empty()));
     }

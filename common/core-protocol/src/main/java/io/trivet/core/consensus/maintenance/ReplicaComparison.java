@@ -4,7 +4,6 @@ import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.election.Proposer;
-import io.trivet.core.consensus.election.RetryingRequest;
 import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
@@ -22,7 +21,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Finds the keys for which some replicas do not all store the same stamp. It may also name keys that are equal.
@@ -81,9 +79,9 @@ final class ReplicaComparison {
 
     /** Compares one range of all rows, settled or not. Returns the start of the next range, if there is one. */
     private Future<Optional<Bytes>> compareRange(Bytes from) {
-        ReplicaRequest request =
+        ReplicaRequest.Digest request =
                 new ReplicaRequest.Digest(proposer.partition(), proposer.ballot(), from, PAGES_PER_RANGE * pageSize());
-        return askAll(request, ReplicaResponse.RangeDigest.class).compose(digests -> {
+        return askAll(request).compose(digests -> {
             Optional<Bytes> last =
                     digests.stream().flatMap(digest -> digest.last().stream()).min(Bytes::compareTo);
             boolean equal = digests.stream().distinct().count() == 1 && distrustedEpoch.isEmpty();
@@ -101,42 +99,40 @@ final class ReplicaComparison {
     }
 
     private Future<List<KeyPage>> pages(KeySelection selection) {
-        return askAll(
-                new ReplicaRequest.ListKeys(proposer.partition(), proposer.ballot(), selection, pageSize()),
-                KeyPage.class);
+        return askAll(new ReplicaRequest.ListKeys(proposer.partition(), proposer.ballot(), selection, pageSize()));
     }
 
-    private <T> Future<List<T>> askAll(ReplicaRequest request, Class<T> type) {
-        long timeoutMillis = leadership.settings().times().quorumTimeoutMillis();
-        List<T> responses = new ArrayList<>();
-        Supplier<Future<Void>> scan = () -> {
-            long startMillis = leadership.nowMillis();
-            return RetryingRequest.sendBulk(proposer, workers, workers, request, timeoutMillis, (worker, response) -> {
-                        responses.add(type.cast(response));
-                        return responses.size() == workers.size();
-                    })
-                    .onComplete(result -> scanMillis += leadership.nowMillis() - startMillis);
-        };
+    private <R> Future<List<R>> askAll(ReplicaRequest<R> request) {
         if (leadership.isVerified()) {
-            return throttle.submit(proposer::hasEnded, scan).map(responses);
+            return throttle.submit(proposer::hasEnded, () -> scan(request));
         }
-        Promise<Void> page = Promise.promise();
+        Promise<List<R>> page = Promise.promise();
         failIfAReplicaIsSilent(page, leadership.timeLimits().verificationMillis());
-        throttle.submitUrgent(() -> proposer.hasEnded() || page.future().failed(), type, () -> {
-                    scan.get().onSuccess(page::tryComplete).onFailure(page::tryFail);
+        throttle.submitUrgent(() -> proposer.hasEnded() || page.future().failed(), request.getClass(), () -> {
+                    scan(request).onSuccess(page::tryComplete).onFailure(page::tryFail);
                     return page.future();
                 })
                 .onFailure(page::tryFail);
-        return page.future().map(responses);
+        return page.future();
+    }
+
+    private <R> Future<List<R>> scan(ReplicaRequest<R> request) {
+        long startMillis = leadership.nowMillis();
+        return proposer.newRequest(workers, request)
+                .collectUntil(workers::equals)
+                .onComplete(result -> scanMillis += leadership.nowMillis() - startMillis)
+                .map(answers -> List.copyOf(answers.values()));
     }
 
     /** A page may take long. But if its replica has failed, the verification must start again with another quorum. */
-    private void failIfAReplicaIsSilent(Promise<Void> page, long afterMillis) {
+    private void failIfAReplicaIsSilent(Promise<?> page, long afterMillis) {
         long nextMillis = leadership.timeLimits().nextResendMillis(afterMillis);
         Scheduler.Cancellable timer = leadership.env().scheduler().schedule(afterMillis, () -> {
             // A long verification is worth a longer wait, because it would start again at its first key.
             long timeoutMillis = 2 * leadership.timeLimits().verificationMillis() + scanMillis;
-            RetryingRequest.sendUntil(proposer, workers, proposer.confirmRequest(), timeoutMillis, workers::equals)
+            proposer.newRequest(workers, proposer.confirmRequest())
+                    .withTimeout(timeoutMillis)
+                    .collectUntil(workers::equals)
                     .onSuccess(alive -> failIfAReplicaIsSilent(page, nextMillis))
                     .onFailure(page::tryFail);
         });

@@ -3,7 +3,6 @@ package io.trivet.core.consensus.maintenance;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.election.Proposer;
-import io.trivet.core.consensus.election.RetryingRequest;
 import io.trivet.core.consensus.protocol.KeyInDoubtException;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse.KeyPage;
@@ -92,10 +91,8 @@ final class ScrubPage {
 
     private Future<Void> readPage(int worker, Bytes from) {
         int limit = leadership.settings().limits().pageSize();
-        ReplicaRequest request = new ReplicaRequest.CheckRange(proposer.partition(), proposer.ballot(), from, limit);
-        long timeoutMillis = leadership.settings().times().quorumTimeoutMillis();
-        return RetryingRequest.sendBulkToOne(proposer, worker, request, timeoutMillis)
-                .onSuccess(page -> pages.put(worker, (KeyPage) page))
+        return proposer.ask(worker, new ReplicaRequest.CheckRange(proposer.partition(), proposer.ballot(), from, limit))
+                .onSuccess(page -> pages.put(worker, page))
                 .mapEmpty();
     }
 

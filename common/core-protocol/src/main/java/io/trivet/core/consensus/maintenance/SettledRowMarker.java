@@ -3,7 +3,6 @@ package io.trivet.core.consensus.maintenance;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.election.Proposer;
-import io.trivet.core.consensus.election.RetryingRequest;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.tracking.UnsettledWrites;
@@ -54,9 +53,7 @@ final class SettledRowMarker {
     }
 
     private Future<Long> settle(Proposer proposer, int worker, long position) {
-        ReplicaRequest request = new ReplicaRequest.Settle(proposer.partition(), proposer.ballot(), position);
-        return RetryingRequest.sendBulkToOne(
-                        proposer, worker, request, leadership.timeLimits().backgroundMillis())
-                .map(response -> ((ReplicaResponse.Position) response).position());
+        ReplicaRequest.Settle request = new ReplicaRequest.Settle(proposer.partition(), proposer.ballot(), position);
+        return proposer.askInBackground(worker, request).map(ReplicaResponse.Position::position);
     }
 }

@@ -4,11 +4,11 @@ import io.trivet.core.consensus.cache.KeyCache;
 import io.trivet.core.consensus.election.ConsensusException;
 import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.election.Proposer;
-import io.trivet.core.consensus.election.RetryingRequest;
 import io.trivet.core.consensus.key.ChosenRow;
 import io.trivet.core.consensus.key.KeyQueue;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaResponse.RowsOrUnreadable;
 import io.trivet.core.consensus.tracking.SentKeyFilter;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
@@ -21,7 +21,6 @@ import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Removes one tombstone from every replica, in a way that cannot bring the deleted value back.
@@ -120,16 +119,10 @@ final class TombstonePurge {
     }
 
     private Future<Void> readAllReplicas(boolean mayPush) {
-        Map<Integer, Optional<Row>> responses = new TreeMap<>();
-        ReplicaRequest read = proposer.readRequest(queue.key());
-        long timeoutMillis = leadership.timeLimits().purgeMillis();
-        return RetryingRequest.send(proposer, proposer.replicas(), read, timeoutMillis, (worker, response) -> {
-                    // An unreadable row gets the tombstone, like a missing row.
-                    responses.put(
-                            worker, response instanceof ReplicaResponse.Rows rows ? rows.first() : Optional.empty());
-                    return isEnough(leadership, WorkerSet.copyOf(responses.keySet()));
-                })
-                .compose(all -> requireTombstoneEverywhere(responses, mayPush));
+        return proposer.newRequest(proposer.replicas(), proposer.readRequest(queue.key()))
+                .withTimeout(leadership.timeLimits().purgeMillis())
+                .collectUntil(answered -> isEnough(leadership, answered))
+                .compose(responses -> requireTombstoneEverywhere(responses, mayPush));
     }
 
     /** A quorum is not enough: a replica that missed the tombstone could bring the deleted value back. */
@@ -148,10 +141,13 @@ final class TombstonePurge {
     }
 
     /** Sends the tombstone to replicas that lack it, and then reads all replicas again. */
-    private Future<Void> requireTombstoneEverywhere(Map<Integer, Optional<Row>> responses, boolean mayPush) {
+    private Future<Void> requireTombstoneEverywhere(Map<Integer, RowsOrUnreadable> responses, boolean mayPush) {
         WorkerSet lagging = WorkerSet.empty();
-        for (Map.Entry<Integer, Optional<Row>> response : responses.entrySet()) {
-            Optional<RowStamp> stored = response.getValue().map(Row::stamp);
+        for (Map.Entry<Integer, RowsOrUnreadable> response : responses.entrySet()) {
+            // An unreadable row gets the tombstone, like a missing row.
+            Optional<RowStamp> stored = response.getValue() instanceof ReplicaResponse.Rows rows
+                    ? rows.first().map(Row::stamp)
+                    : Optional.empty();
             if (stored.isPresent() && stored.get().isAbove(stamp)) {
                 return postpone("a replica has a newer row than the tombstone");
             }
@@ -167,12 +163,11 @@ final class TombstonePurge {
                 : postpone("a replica did not store the tombstone");
     }
 
-    private Future<Void> pushTombstone(WorkerSet workers) {
-        ReplicaRequest accept =
-                proposer.acceptRequest(queue.key(), chosenRow.row().orElseThrow());
-        long timeoutMillis = leadership.timeLimits().purgeMillis();
-        return RetryingRequest.sendUntil(
-                proposer, workers, accept, timeoutMillis, answered -> answered.containsAll(workers));
+    private Future<?> pushTombstone(WorkerSet workers) {
+        Row tombstone = chosenRow.row().orElseThrow();
+        return proposer.newRequest(workers, proposer.acceptRequest(queue.key(), tombstone))
+                .withTimeout(leadership.timeLimits().purgeMillis())
+                .collectUntil(workers::equals);
     }
 
     private Future<Void> raiseWatermark(Row tombstone) {
@@ -190,9 +185,10 @@ final class TombstonePurge {
         Row tombstone = chosenRow.row().orElseThrow();
         leadership.env().listener().onPurge(proposer.partition(), proposer.ballot(), queue.key(), tombstone);
         chosenRow.onPurged();
-        ReplicaRequest purge = new ReplicaRequest.Purge(proposer.partition(), proposer.ballot(), queue.key(), stamp);
+        ReplicaRequest.Purge purge =
+                new ReplicaRequest.Purge(proposer.partition(), proposer.ballot(), queue.key(), stamp);
         proposer.replicas().stream()
-                .forEach(worker -> proposer.send(worker, purge).onSuccess(response -> {
+                .forEach(worker -> proposer.sendOnce(worker, purge).onSuccess(response -> {
                     if (worker == leadership.env().self()) {
                         chosenRow.onPurgedLocally();
                     }

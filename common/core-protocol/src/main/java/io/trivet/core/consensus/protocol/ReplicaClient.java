@@ -8,7 +8,7 @@ public interface ReplicaClient {
     /**
      * Sends the request once. The response may be arbitrarily late. Without one, the future fails or never completes.
      */
-    Future<ReplicaResponse> send(int worker, ReplicaRequest request);
+    Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request);
 
     /** Identifies the worker's lane for the partition. One request can confirm all partitions of a lane. */
     default String laneOf(int worker, int partition) {

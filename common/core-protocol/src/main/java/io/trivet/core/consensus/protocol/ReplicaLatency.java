@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Measures how slow the other replicas are at the moment, as seen by one lane. The lane's {@link TimeLimits} follow this
- * estimate. If all responses are slow, replacing leaders or resending requests would only add load.
+ * Measures how slow the other replicas are at the moment, as seen by one lane. The lane's {@link TimeLimits} follow
+ * this estimate. If all responses are slow, replacing leaders or resending requests would only add load.
  */
 public final class ReplicaLatency {
     private static final long WINDOW_MILLIS = 1_000;
@@ -55,9 +55,9 @@ public final class ReplicaLatency {
     }
 
     /** Call this when a request to another worker has been sent. */
-    public <T> Future<T> measure(int worker, ReplicaRequest request, Future<T> response) {
+    public <T> Future<T> measure(int worker, ReplicaRequest<?> request, Future<T> response) {
         long sentAt = scheduler.nowMillis();
-        if (isWrite(request)) {
+        if (request instanceof ReplicaRequest.Write) {
             if (writeWaitMillis(sentAt) == 0) {
                 writeWaitStart = sentAt;
             }
@@ -67,18 +67,18 @@ public final class ReplicaLatency {
         return response.onSuccess(answer -> record(worker, request, sentAt));
     }
 
-    private void record(int worker, ReplicaRequest request, long sentAt) {
+    private void record(int worker, ReplicaRequest<?> request, long sentAt) {
         long now = advance();
         Responder responder = responders.computeIfAbsent(worker, first -> new Responder());
         noteResponse(responder, sentAt, now);
         boolean wasFrozen = sentAt < responder.resumedAt || now - sentAt >= MAX_SAMPLE_MILLIS;
-        if (isScan(request) || wasFrozen) {
+        if (request instanceof ReplicaRequest.Scan || wasFrozen) {
             return;
         }
         // Distance is not load.
         current.millis += Math.max(0, now - sentAt - roundTrips.get().millisTo(worker));
         current.responses++;
-        if (isWrite(request)) {
+        if (request instanceof ReplicaRequest.Write) {
             current.longestWriteWait = Math.max(current.longestWriteWait, writeWaitMillis(now));
             writeWaitStart = now;
             awaitsWrite &= sentAt < lastWriteSentAt;
@@ -133,18 +133,5 @@ public final class ReplicaLatency {
             current = new Window(now);
         }
         return now;
-    }
-
-    private static boolean isWrite(ReplicaRequest request) {
-        return request instanceof ReplicaRequest.Accept || request instanceof ReplicaRequest.Prepare;
-    }
-
-    /** A scan waits for other scans, so its duration says nothing about the replica. */
-    private static boolean isScan(ReplicaRequest request) {
-        return request instanceof ReplicaRequest.Digest
-                || request instanceof ReplicaRequest.ListKeys
-                || request instanceof ReplicaRequest.ReadRange
-                || request instanceof ReplicaRequest.CheckRange
-                || request instanceof ReplicaRequest.Settle;
     }
 }

@@ -23,17 +23,23 @@ public sealed interface ReplicaResponse {
     /** @param stored for each row, true if exactly that row is now stored, and false otherwise */
     record Accepted(List<Boolean> stored) implements ReplicaResponse {}
 
-    record Rows(List<Optional<Row>> rows) implements ReplicaResponse {
+    record Rows(List<Optional<Row>> rows) implements ReplicaResponse, RowsOrUnreadable {
         public Optional<Row> first() {
             return rows.get(0);
         }
     }
 
     /** The stamp is empty if the key has no row. */
-    record Stamp(Optional<RowStamp> stamp) implements ReplicaResponse {}
+    record Stamp(Optional<RowStamp> stamp) implements ReplicaResponse, StampOrUnreadable {}
 
     /** The answer to a read whose row is damaged. */
-    record Unreadable(Bytes key) implements ReplicaResponse {}
+    record Unreadable(Bytes key) implements ReplicaResponse, RowsOrUnreadable, StampOrUnreadable, RowPageOrUnreadable {}
+
+    sealed interface RowsOrUnreadable {}
+
+    sealed interface StampOrUnreadable {}
+
+    sealed interface RowPageOrUnreadable {}
 
     /** @param refused the current promise of each partition that is not confirmed */
     record Confirmed(List<ReplicaRequest.PartitionBallot> refused) implements ReplicaResponse {
@@ -69,7 +75,7 @@ public sealed interface ReplicaResponse {
         }
     }
 
-    record RowPage(List<Row.Entry> rows, boolean hasMore) implements ReplicaResponse {
+    record RowPage(List<Row.Entry> rows, boolean hasMore) implements ReplicaResponse, RowPageOrUnreadable {
         /** A page ends once its values reach this size. */
         public static final int MAX_BYTES = 256 << 10;
     }

@@ -8,7 +8,7 @@ import io.trivet.core.topology.WorkerSet;
  * ReplicaLatency} and with the distance between the workers. Each purpose has its own method, so that you can change
  * one limit without changing the others.
  */
-public final class TimeLimits {
+public record TimeLimits(ConsensusSettings.Times times, ReplicaClient client) {
     /** A failover would add to the load of a busy leader, so that leader gets more time. */
     private static final int BUSY_LEADER_FACTOR = 10;
 
@@ -17,17 +17,23 @@ public final class TimeLimits {
 
     private static final long LARGE_RESEND_MILLIS = 1_000;
 
-    private final ConsensusSettings.Times times;
-    private final ReplicaClient client;
-
-    public TimeLimits(ConsensusSettings.Times times, ReplicaClient client) {
-        this.times = times;
-        this.client = client;
+    /** Returns how long a request is resent before it fails. An election ends sooner, so that another can start. */
+    public long timeoutMillis(ReplicaRequest<?> request) {
+        return request instanceof ReplicaRequest.Prepare ? electionMillis() : times.quorumTimeoutMillis();
     }
 
-    /** Returns how long these replicas get to answer before a request is resent. */
-    public long firstResendMillis(WorkerSet replicas) {
+    /** Returns how long these replicas get to answer before the request is resent. */
+    public long firstResendMillis(ReplicaRequest<?> request, WorkerSet replicas) {
+        return request instanceof ReplicaRequest.Scan ? bulkResendMillis() : quickResendMillis(replicas);
+    }
+
+    public long quickResendMillis(WorkerSet replicas) {
         return times.resendMillis() + roundTrips().millisToAll(replicas);
+    }
+
+    /** Frequent resends of an expensive request would overload a slow replica. */
+    public long bulkResendMillis() {
+        return times.maxResendMillis();
     }
 
     public long nextResendMillis(long previousMillis) {
@@ -44,7 +50,7 @@ public final class TimeLimits {
         return withDistance(atCurrentLoad(times.hedgeMillis()));
     }
 
-    /** Returns how long an election waits for promises, and how long a leader pauses to renew or transfer its ballot. */
+    /** Returns how long an election waits for promises, or a leader pauses to renew or transfer its ballot. */
     public long electionMillis() {
         return times.prepareTimeoutMillis() + client.adaptiveTimeoutMillis();
     }

@@ -44,7 +44,7 @@ public final class Acceptor {
         this.durablePromise = recovered.promised();
     }
 
-    public DurableAnswer decide(ReplicaRequest request) {
+    public DurableAnswer decide(ReplicaRequest<?> request) {
         if (request instanceof ReplicaRequest.Prepare prepare) {
             return prepare(prepare);
         }

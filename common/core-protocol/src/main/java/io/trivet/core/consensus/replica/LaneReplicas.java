@@ -75,7 +75,7 @@ public final class LaneReplicas {
     }
 
     /** Handles a request from a leader or another replica. Fails if the storage is lost. */
-    public Future<ReplicaResponse> handle(ReplicaRequest request) {
+    public Future<ReplicaResponse> handle(ReplicaRequest<?> request) {
         if (closed) {
             return Future.failedFuture("this lane has lost its database connection");
         }

@@ -48,7 +48,7 @@ final class PartitionReplica {
         this.preferredLeader = Rejected.NO_HINT;
     }
 
-    Future<ReplicaResponse> handle(ReplicaRequest request) {
+    Future<ReplicaResponse> handle(ReplicaRequest<?> request) {
         return acceptor.decide(request).execute(storage).onSuccess(response -> {
             if (acceptor.hasConflictingRows()) {
                 env.listener().onConflictingRows(partition);

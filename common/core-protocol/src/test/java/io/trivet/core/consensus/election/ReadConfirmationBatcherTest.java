@@ -40,7 +40,7 @@ class ReadConfirmationBatcherTest {
 
     private final class ManualClient implements ReplicaClient {
         @Override
-        public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
+        public Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request) {
             Promise<ReplicaResponse> response = Promise.promise();
             sent.add(new SentRequest(worker, ((ReplicaRequest.Confirm) request).ballots(), response));
             return response.future();

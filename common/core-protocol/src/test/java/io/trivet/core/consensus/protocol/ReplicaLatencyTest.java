@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ReplicaLatencyTest {
-    private static final ReplicaRequest WRITE = new ReplicaRequest.Accept(0, Ballot.of(1, 1, 0), List.of());
+    private static final ReplicaRequest<?> WRITE = new ReplicaRequest.Accept(0, Ballot.of(1, 1, 0), List.of());
 
     private final ManualScheduler scheduler = new ManualScheduler();
     private RoundTrips roundTrips = RoundTrips.NONE;

@@ -57,11 +57,11 @@ final class AcceptorFixture {
         acceptor.applyConfig(config).ifPresent(store::commit);
     }
 
-    Future<ReplicaResponse> send(ReplicaRequest request) {
+    Future<ReplicaResponse> send(ReplicaRequest<?> request) {
         return acceptor.decide(request).execute(store);
     }
 
-    ReplicaResponse call(ReplicaRequest request) {
+    ReplicaResponse call(ReplicaRequest<?> request) {
         return send(request).result();
     }
 
@@ -81,11 +81,11 @@ final class AcceptorFixture {
         return new Row.Entry(Bytes.utf8(key), TestRows.value(new RowStamp(ballot, 1), value));
     }
 
-    static ReplicaRequest read(Ballot ballot, String key) {
+    static ReplicaRequest<?> read(Ballot ballot, String key) {
         return new ReplicaRequest.Read(P, ballot, List.of(Bytes.utf8(key)));
     }
 
-    static ReplicaRequest purge(Ballot ballot, String key, RowStamp stamp) {
+    static ReplicaRequest<?> purge(Ballot ballot, String key, RowStamp stamp) {
         return new ReplicaRequest.Purge(P, ballot, Bytes.utf8(key), stamp);
     }
 

@@ -124,14 +124,14 @@ class AcceptorTest {
         assertTrue(replica.acceptor().hasPromised(MIDDLE));
         for (Ballot other : List.of(LOW, HIGH)) {
             assertFalse(replica.acceptor().hasPromised(other));
-            for (ReplicaRequest query : queries(other)) {
+            for (ReplicaRequest<?> query : queries(other)) {
                 assertEquals(refused(MIDDLE), replica.call(query));
             }
         }
         assertEquals(MIDDLE, replica.acceptor().promise(), "queries do not raise the promise");
     }
 
-    private static List<ReplicaRequest> queries(Ballot ballot) {
+    private static List<ReplicaRequest<?>> queries(Ballot ballot) {
         return List.of(
                 read(ballot, "k"),
                 new ReplicaRequest.Digest(P, ballot, Bytes.EMPTY, 10),
@@ -142,7 +142,7 @@ class AcceptorTest {
 
     @Test
     void refusesAQueryIfThePromiseChangesMeanwhile() {
-        for (ReplicaRequest query : queries(MIDDLE)) {
+        for (ReplicaRequest<?> query : queries(MIDDLE)) {
             AcceptorFixture moved = new AcceptorFixture();
             moved.prepare(MIDDLE, VOTER);
             moved.store().hold();

@@ -37,7 +37,7 @@ class DistantReplicasTest {
 
     private final ManualScheduler scheduler = new ManualScheduler();
     private final Map<Integer, LaneReplicas> replicas = new TreeMap<>();
-    private final List<ReplicaRequest> sentFar = new ArrayList<>();
+    private final List<ReplicaRequest<?>> sentFar = new ArrayList<>();
     private final InMemoryStorage farStorage = new InMemoryStorage(new InMemoryRows(0));
 
     private long nearStallMillis;
@@ -55,7 +55,7 @@ class DistantReplicasTest {
     private void open(int self, InMemoryStorage storage) {
         ReplicaClient client = new ReplicaClient() {
             @Override
-            public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
+            public Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request) {
                 if (worker == 2) {
                     sentFar.add(request);
                 }

@@ -69,7 +69,7 @@ final class ExpirySweepTest {
         scheduler.advance(1_000);
     }
 
-    private Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
+    private Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request) {
         if (worker == down) {
             return Future.failedFuture("down");
         }

@@ -258,7 +258,7 @@ class LaneReplicasTest {
         otherLeads();
         Ballot led = cluster.replicas.get(OTHER).leaderBallots().get(P);
         Ballot higher = Ballot.of(led.epoch(), 9, 3);
-        ReplicaRequest confirm = new ReplicaRequest.Confirm(List.of(
+        ReplicaRequest<?> confirm = new ReplicaRequest.Confirm(List.of(
                 new ReplicaRequest.PartitionBallot(P, led), new ReplicaRequest.PartitionBallot(P + 1, Ballot.NONE)));
         assertEquals(
                 new ReplicaResponse.Confirmed(List.of()),

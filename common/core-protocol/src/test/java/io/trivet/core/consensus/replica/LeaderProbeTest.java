@@ -24,7 +24,7 @@ class LeaderProbeTest {
 
     private final ReplicaClient client = new ReplicaClient() {
         @Override
-        public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
+        public Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request) {
             return ((ReplicaRequest.ProbeLeader) request).needsQuorum() ? proof.future() : firstResponse.future();
         }
 

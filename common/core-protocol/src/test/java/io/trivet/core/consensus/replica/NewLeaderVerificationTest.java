@@ -79,7 +79,7 @@ final class NewLeaderVerificationTest {
                         .result());
     }
 
-    private Future<ReplicaResponse> send(int to, ReplicaRequest request) {
+    private Future<ReplicaResponse> send(int to, ReplicaRequest<?> request) {
         if (to == frozen) {
             return Promise.<ReplicaResponse>promise().future();
         }

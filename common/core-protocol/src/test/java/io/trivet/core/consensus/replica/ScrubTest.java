@@ -59,7 +59,7 @@ final class ScrubTest {
         }
 
         @Override
-        public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
+        public Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request) {
             if (worker == down) {
                 return Future.failedFuture("down");
             } else if (request instanceof ReplicaRequest.Accept && acceptMillis > 0) {

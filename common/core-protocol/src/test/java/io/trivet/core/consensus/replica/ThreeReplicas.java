@@ -31,7 +31,7 @@ final class ThreeReplicas {
     final Map<Integer, LaneReplicas> replicas = new TreeMap<>();
 
     /** The requests that worker 1 has sent. */
-    final List<ReplicaRequest> sent = new ArrayList<>();
+    final List<ReplicaRequest<?>> sent = new ArrayList<>();
 
     final List<Promise<ReplicaResponse>> pendingResponses = new ArrayList<>();
     boolean othersAreSilent;
@@ -69,7 +69,7 @@ final class ThreeReplicas {
     private ReplicaEnvironment environment(int self) {
         ReplicaClient client = new ReplicaClient() {
             @Override
-            public Future<ReplicaResponse> send(int worker, ReplicaRequest request) {
+            public Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request) {
                 return ThreeReplicas.this.send(self, worker, request);
             }
 
@@ -81,7 +81,7 @@ final class ThreeReplicas {
         return ConsensusFixtures.environment(self, client, scheduler, ConsensusSettings.DEFAULT);
     }
 
-    private Future<ReplicaResponse> send(int self, int worker, ReplicaRequest request) {
+    private Future<ReplicaResponse> send(int self, int worker, ReplicaRequest<?> request) {
         if (self == SELF) {
             sent.add(request);
         }

@@ -45,7 +45,7 @@ class WatchFeedTest {
     private void put(String key) {
         cluster.execute(key, ++id, new Operation.Action.Put(Bytes.utf8("v" + id), "", Operation.Action.NO_TTL), false);
         cluster.scheduler.advance(10);
-        ReplicaRequest read =
+        ReplicaRequest<?> read =
                 new ReplicaRequest.Read(P, cluster.replica().leaderBallots().get(P), List.of(Bytes.utf8(key)));
         Row row = ((ReplicaResponse.Rows) cluster.replica().handle(read).result())
                 .rows()
