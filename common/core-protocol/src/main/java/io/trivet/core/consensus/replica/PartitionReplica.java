@@ -48,7 +48,7 @@ final class PartitionReplica {
         this.preferredLeader = Rejected.NO_HINT;
     }
 
-    Future<ReplicaResponse> handle(ReplicaRequest request) {
+    Future<ReplicaResponse> handle(ReplicaRequest<?> request) {
         return acceptor.decide(request).execute(storage).onSuccess(response -> {
             if (acceptor.hasConflictingRows()) {
                 env.listener().onConflictingRows(partition);
@@ -228,7 +228,8 @@ final class PartitionReplica {
             leader.ifPresent(leading -> leading.leadership().reconfigure(config));
             boolean due = leader.isEmpty() && acceptor.promise().epoch() < config.epoch();
             if (newPreferredLeader == env.self() && due) {
-                long waitMillis = env.withDistance(env.settings().times().probeTimeoutMillis());
+                long waitMillis =
+                        env.timeLimits().withDistance(env.settings().times().quickResponseMillis());
                 env.scheduler().schedule(waitMillis, this::leadIfLeaderless);
             }
         }

@@ -79,7 +79,7 @@ final class NewLeaderVerificationTest {
                         .result());
     }
 
-    private Future<ReplicaResponse> send(int to, ReplicaRequest request) {
+    private Future<ReplicaResponse> send(int to, ReplicaRequest<?> request) {
         if (to == frozen) {
             return Promise.<ReplicaResponse>promise().future();
         }
@@ -111,7 +111,7 @@ final class NewLeaderVerificationTest {
     @Test
     void aReplicaThatFreezesDuringTheVerificationsDelaysThemOnlyBriefly() {
         lead(2);
-        scheduler.advance(ConsensusSettings.DEFAULT.times().probeTimeoutMillis() + 20);
+        scheduler.advance(ConsensusSettings.DEFAULT.times().quickResponseMillis() + 20);
         assertTrue(verified.size() > 0 && verified.size() < PARTITIONS, verified::toString);
 
         frozen = 2;
