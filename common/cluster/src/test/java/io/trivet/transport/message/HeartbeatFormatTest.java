@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 
 final class HeartbeatFormatTest {
     private static final Release RELEASE = new Release("1.1.0", 1, 2);
+    private static final Impairments IMPAIRED =
+            new Impairments(true, false, Set.of(5, 300), DiskLevel.FULL, new DamageReport(300, 2, 1));
     private static final SampleFormat<Heartbeat> FORMAT =
             SampleFormat.ofBuffers(HeartbeatCodec::encode, HeartbeatCodec::decode);
 
@@ -35,17 +37,17 @@ final class HeartbeatFormatTest {
                 "header-only",
                 new Heartbeat.Header("w1", RELEASE, Optional.empty()));
         List.of(DiskLevel.values()).forEach(file::leaveToLaterVersion);
+        file.leaveToLaterVersion(IMPAIRED);
         file.verify(Heartbeat.class);
     }
 
     @Test
     void impairmentsAndGreetings() throws IOException {
         SampleFile file = new SampleFile(3, "heartbeats");
-        Impairments all = new Impairments(true, false, Set.of(5, 300), DiskLevel.FULL, new DamageReport(300, 2, 1));
         file.add(
                 FORMAT,
                 "impaired",
-                heartbeat(Heartbeat.Role.WORKER, Heartbeat.Status.HEALTHY, all, WorkerSet.of(1, 2)));
+                heartbeat(Heartbeat.Role.WORKER, Heartbeat.Status.HEALTHY, IMPAIRED, WorkerSet.of(1, 2)));
         file.addEach(
                 FORMAT,
                 "disk",
