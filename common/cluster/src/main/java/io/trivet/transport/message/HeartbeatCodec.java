@@ -1,6 +1,19 @@
 package io.trivet.transport.message;
 
 import static io.trivet.core.data.ByteReader.require;
+import static io.trivet.transport.message.Formats.BALLOT;
+import static io.trivet.transport.message.Formats.BOOLEAN;
+import static io.trivet.transport.message.Formats.FIXED_LONG;
+import static io.trivet.transport.message.Formats.ID;
+import static io.trivet.transport.message.Formats.INT;
+import static io.trivet.transport.message.Formats.LONG;
+import static io.trivet.transport.message.Formats.PARTITION;
+import static io.trivet.transport.message.Formats.TEXT;
+import static io.trivet.transport.message.Formats.WORKER;
+import static io.trivet.transport.message.Formats.always;
+import static io.trivet.transport.message.Formats.fields;
+import static io.trivet.transport.message.Formats.map;
+import static io.trivet.transport.message.Formats.oneOf;
 
 import io.trivet.core.consensus.protocol.DamageReport;
 import io.trivet.core.data.ByteReader;
@@ -18,38 +31,72 @@ import io.trivet.transport.message.Heartbeat.Status;
 import io.trivet.transport.message.Heartbeat.StoreReport;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** Encodes heartbeats and database lineages. */
 public final class HeartbeatCodec {
-    private static final int FORMAT = 1;
-    private static final int FORMAT_WITH_IMPAIRMENTS = 2;
-    private static final int FORMAT_WITH_WORKERS_BEHIND = 3;
+    public static final Format<Optional<DatabaseLineage>> LINEAGE =
+            fields(DatabaseLineage.class, ID, LONG, FIXED_LONG, LONG).optional();
 
-    private static final List<Role> ROLES = List.of(Role.WORKER, Role.CONTROLLER);
-    private static final List<Status> STATUSES =
-            List.of(Status.HEALTHY, Status.SLOW, Status.UNAVAILABLE, Status.LEAVING);
+    private static final Format<Release> RELEASE = fields(Release.class, TEXT, INT, INT);
+    private static final Format<Cluster> CLUSTER = fields(Cluster.class, ID, INT);
+    private static final Format<Header> HEADER = fields(Header.class, TEXT, RELEASE, CLUSTER.optional());
+    private static final Format<Role> ROLE = oneOf(List.of(Role.WORKER, Role.CONTROLLER));
+    private static final Format<Status> STATUS =
+            oneOf(List.of(Status.HEALTHY, Status.SLOW, Status.UNAVAILABLE, Status.LEAVING));
+    private static final Format<StoreReport> STORE = fields(StoreReport.class, STATUS, TEXT, LONG, LONG, LONG);
+
+    private static final Format<Set<Integer>> PARTITIONS =
+            PARTITION.list().as(Set::copyOf, set -> set.stream().sorted().toList());
+    private static final Format<WorkerSet> WORKERS =
+            WORKER.list().as(WorkerSet::copyOf, set -> set.stream().boxed().toList());
+    private static final Format<DamageReport> DAMAGE = fields(DamageReport.class, LONG, LONG, LONG);
+    private static final Format<Impairments> IMPAIRMENTS =
+            fields(Impairments.class, BOOLEAN, BOOLEAN, PARTITIONS, oneOf(List.of(DiskLevel.values())), DAMAGE);
+
+    /** The formats 1, 2 and 3 of a heartbeat differ only in this report. A node sends the first one that fits. */
+    private static final List<Format<PartitionReport>> REPORTS = List.of(
+            report(always(Impairments.NONE), always(WorkerSet.empty()), always(WorkerSet.empty())),
+            report(IMPAIRMENTS, WORKERS, always(WorkerSet.empty())),
+            report(IMPAIRMENTS, WORKERS, WORKERS));
 
     private HeartbeatCodec() {}
+
+    private static Format<PartitionReport> report(
+            Format<Impairments> impairments, Format<WorkerSet> slow, Format<WorkerSet> behind) {
+        return fields(
+                PartitionReport.class,
+                map(PARTITION, BALLOT),
+                map(PARTITION, INT),
+                INT,
+                INT,
+                impairments,
+                slow,
+                behind);
+    }
 
     /** Encodes a heartbeat without a body, which only tells the other nodes about the sender's release. */
     public static Buffer encode(Header header) {
         ByteWriter out = new ByteWriter();
-        writeHeader(out, header);
+        HEADER.write(out, header);
         return Buffer.buffer(out.toByteArray());
     }
 
     public static Buffer encode(Heartbeat heartbeat) {
+        int format = 1;
+        while (!REPORTS.get(format - 1).fits(heartbeat.partitions())) {
+            format++;
+        }
         ByteWriter out = new ByteWriter();
-        writeHeader(out, heartbeat.header());
-        out.writeByte(formatOf(heartbeat.partitions()));
+        HEADER.write(out, heartbeat.header());
+        out.writeByte(format);
         writeNode(out, heartbeat.node());
-        out.writeOptional(heartbeat.lineage(), HeartbeatCodec::writeLineage);
+        LINEAGE.write(out, heartbeat.lineage());
         out.writeVarint(heartbeat.mapVersion());
-        writePartitionReport(out, heartbeat.partitions());
-        writeStoreReport(out, heartbeat.store());
+        REPORTS.get(format - 1).write(out, heartbeat.partitions());
+        STORE.write(out, heartbeat.store());
         out.writeVarint(heartbeat.eligibleForMillis());
         out.writeVarint(heartbeat.sentAtMillis());
         return Buffer.buffer(out.toByteArray());
@@ -58,16 +105,16 @@ public final class HeartbeatCodec {
     /** Throws an {@link IllegalArgumentException} if the bytes are malformed. */
     public static Heartbeat decode(Buffer body) {
         ByteReader in = new ByteReader(body.getBytes());
-        Header header = readHeader(in);
+        Header header = HEADER.read(in);
         int format = in.readByte();
-        require(format >= FORMAT && format <= FORMAT_WITH_WORKERS_BEHIND, "unknown heartbeat format");
+        require(format >= 1 && format <= REPORTS.size(), "unknown heartbeat format");
         Heartbeat heartbeat = new Heartbeat(
                 readNode(in, header),
                 header.cluster(),
-                in.readOptional(HeartbeatCodec::readLineage),
+                LINEAGE.read(in),
                 in.readVarint(),
-                readPartitionReport(in, format),
-                readStoreReport(in),
+                REPORTS.get(format - 1).read(in),
+                STORE.read(in),
                 in.readVarint(),
                 in.readVarint());
         in.requireEnd();
@@ -76,29 +123,11 @@ public final class HeartbeatCodec {
 
     /** Reads the header of any release, and ignores what follows. Throws like {@link #decode}. */
     public static Header decodeHeader(Buffer body) {
-        return readHeader(new ByteReader(body.getBytes()));
-    }
-
-    private static void writeHeader(ByteWriter out, Header header) {
-        out.writeString(header.name());
-        out.writeString(header.release().name());
-        out.writeVarint(header.release().lowest());
-        out.writeVarint(header.release().highest());
-        out.writeOptional(header.cluster(), (to, cluster) -> {
-            to.writeUuid(cluster.id());
-            to.writeVarint(cluster.version());
-        });
-    }
-
-    private static Header readHeader(ByteReader in) {
-        return new Header(
-                in.readString(),
-                new Release(in.readString(), in.readVarint(Integer.MAX_VALUE), in.readVarint(Integer.MAX_VALUE)),
-                in.readOptional(from -> new Cluster(from.readUuid(), from.readVarint(Integer.MAX_VALUE))));
+        return HEADER.read(new ByteReader(body.getBytes()));
     }
 
     private static void writeNode(ByteWriter out, Node node) {
-        out.writeByte(ROLES.indexOf(node.role()));
+        ROLE.write(out, node.role());
         out.writeString(node.session());
         out.writeVarint(node.number().orElse(-1) + 1);
         out.writeVarint(node.lanes());
@@ -108,7 +137,7 @@ public final class HeartbeatCodec {
 
     private static Node readNode(ByteReader in, Header header) {
         return new Node(
-                ROLES.get(in.readByte(ROLES.size() - 1)),
+                ROLE.read(in),
                 header.name(),
                 in.readString(),
                 readWorkerNumber(in),
@@ -121,91 +150,5 @@ public final class HeartbeatCodec {
     private static OptionalInt readWorkerNumber(ByteReader in) {
         int number = in.readVarint(WorkerSet.MAX_NUMBER + 1);
         return number == 0 ? OptionalInt.empty() : OptionalInt.of(number - 1);
-    }
-
-    private static void writePartitionReport(ByteWriter out, PartitionReport report) {
-        out.writeMap(report.leaderBallots(), ByteWriter::writePartition, ByteWriter::writeBallot);
-        out.writeMap(report.syncedEpochs(), ByteWriter::writePartition, (to, epoch) -> to.writeVarint(epoch));
-        out.writeVarint(report.verifiedCount());
-        out.writeVarint(report.missedWrites());
-        if (formatOf(report) >= FORMAT_WITH_IMPAIRMENTS) {
-            out.writeBoolean(report.impairments().wrongClock());
-            out.writeBoolean(report.impairments().slow());
-            out.writeList(new TreeSet<>(report.impairments().damagedPartitions()), ByteWriter::writePartition);
-            out.writeByte(report.impairments().disk().ordinal());
-            out.writeVarint(report.impairments().damage().rows());
-            out.writeVarint(report.impairments().damage().unrepairableRows());
-            out.writeVarint(report.impairments().damage().keysInDoubt());
-            writeWorkers(out, report.foundSlow());
-        }
-        if (formatOf(report) >= FORMAT_WITH_WORKERS_BEHIND) {
-            writeWorkers(out, report.foundBehind());
-        }
-    }
-
-    private static int formatOf(PartitionReport report) {
-        if (!report.foundBehind().isEmpty()) {
-            return FORMAT_WITH_WORKERS_BEHIND;
-        }
-        return report.impairments().equals(Impairments.NONE)
-                        && report.foundSlow().isEmpty()
-                ? FORMAT
-                : FORMAT_WITH_IMPAIRMENTS;
-    }
-
-    private static void writeWorkers(ByteWriter out, WorkerSet workers) {
-        out.writeList(workers.stream().boxed().toList(), (to, worker) -> to.writeVarint(worker));
-    }
-
-    private static PartitionReport readPartitionReport(ByteReader in, int format) {
-        return new PartitionReport(
-                in.readMap(ByteReader::readPartition, ByteReader::readBallot),
-                in.readMap(ByteReader::readPartition, each -> each.readVarint(Integer.MAX_VALUE)),
-                in.readVarint(Integer.MAX_VALUE),
-                in.readVarint(Integer.MAX_VALUE),
-                format >= FORMAT_WITH_IMPAIRMENTS ? readImpairments(in) : Impairments.NONE,
-                format >= FORMAT_WITH_IMPAIRMENTS ? readWorkers(in) : WorkerSet.empty(),
-                format >= FORMAT_WITH_WORKERS_BEHIND ? readWorkers(in) : WorkerSet.empty());
-    }
-
-    private static WorkerSet readWorkers(ByteReader in) {
-        return WorkerSet.copyOf(in.readList(1, each -> each.readVarint(WorkerSet.MAX_NUMBER)));
-    }
-
-    private static Impairments readImpairments(ByteReader in) {
-        return new Impairments(
-                in.readBoolean(),
-                in.readBoolean(),
-                Set.copyOf(in.readList(1, ByteReader::readPartition)),
-                DiskLevel.values()[in.readByte(DiskLevel.EXHAUSTED.ordinal())],
-                new DamageReport(in.readVarint(), in.readVarint(), in.readVarint()));
-    }
-
-    private static void writeStoreReport(ByteWriter out, StoreReport store) {
-        out.writeByte(STATUSES.indexOf(store.status()));
-        out.writeString(store.reason());
-        out.writeVarint(store.commitMicros());
-        out.writeVarint(store.keys());
-        out.writeVarint(store.bytes());
-    }
-
-    private static StoreReport readStoreReport(ByteReader in) {
-        return new StoreReport(
-                STATUSES.get(in.readByte(STATUSES.size() - 1)),
-                in.readString(),
-                in.readVarint(),
-                in.readVarint(),
-                in.readVarint());
-    }
-
-    public static void writeLineage(ByteWriter out, DatabaseLineage lineage) {
-        out.writeUuid(lineage.identity());
-        out.writeVarint(lineage.incarnation());
-        out.writeFixed(lineage.nonce());
-        out.writeVarint(lineage.commitCount());
-    }
-
-    public static DatabaseLineage readLineage(ByteReader in) {
-        return new DatabaseLineage(in.readUuid(), in.readVarint(), in.readFixedLong(), in.readVarint());
     }
 }

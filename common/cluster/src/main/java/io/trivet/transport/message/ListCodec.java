@@ -1,5 +1,15 @@
 package io.trivet.transport.message;
 
+import static io.trivet.transport.message.Formats.BOOLEAN;
+import static io.trivet.transport.message.Formats.BYTES;
+import static io.trivet.transport.message.Formats.FIXED_LONG;
+import static io.trivet.transport.message.Formats.INT;
+import static io.trivet.transport.message.Formats.LONG;
+import static io.trivet.transport.message.Formats.PARTITION;
+import static io.trivet.transport.message.Formats.always;
+import static io.trivet.transport.message.Formats.fields;
+import static io.trivet.transport.message.Formats.oneOf;
+
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
@@ -9,6 +19,7 @@ import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.listing.LanePage;
 import io.trivet.core.listing.LaneQuery;
+import io.trivet.core.listing.SnapshotMark;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,33 +32,33 @@ final class ListCodec {
     private static final int HAS_VALUE = 1;
     private static final int HAS_HISTORY = 2;
 
+    private static final Format<Bytes> NOT_SET = always(Bytes.EMPTY);
+    private static final Format<KeySpan> PLAIN_SPAN =
+            fields(KeySpan.class, BYTES, NOT_SET, NOT_SET, always(false), NOT_SET, BYTES, always(false));
+    private static final Format<KeySpan> SPAN = Formats.of(ListCodec::writeSpan, ListCodec::readSpan);
+
+    static final Format<LaneQuery> PLAIN_QUERY =
+            fields(LaneQuery.class, PARTITION.list(), PLAIN_SPAN, INT, BOOLEAN, always(LaneQuery.NO_SNAPSHOT));
+    static final Format<LaneQuery> QUERY = fields(LaneQuery.class, PARTITION.list(), SPAN, INT, BOOLEAN, FIXED_LONG);
+
+    static final Format<List<ListedKey>> KEYS = keys(false);
+    static final Format<LanePage> PAGE = fields(LanePage.class, KEYS, BOOLEAN, PARTITION.list());
+    static final Format<LanePage> PAGE_WITH_FENCING_NUMBERS =
+            fields(LanePage.class, keys(true), BOOLEAN, PARTITION.list());
+
+    static final Format<SnapshotMark> MARK =
+            fields(SnapshotMark.class, QUERY, oneOf(List.of(SnapshotMark.Step.values())));
+    static final Format<SnapshotMark.Answer> MARK_ANSWER = fields(SnapshotMark.Answer.class, BOOLEAN, LONG);
+
     private ListCodec() {}
 
-    static void writeQuery(ByteWriter out, LaneQuery query, boolean extended) {
-        KeySpan span = query.span();
-        out.writeList(query.partitions(), ByteWriter::writePartition);
+    private static void writeSpan(ByteWriter out, KeySpan span) {
         out.writeBytes(span.prefix());
-        if (extended) {
-            out.writeBytes(span.start());
-            out.writeBytes(span.end());
-            out.writeByte((span.reverse() ? REVERSE : 0) | (span.withDeleted() ? WITH_DELETED : 0));
-            out.writeBytes(span.delimiter());
-        }
+        out.writeBytes(span.start());
+        out.writeBytes(span.end());
+        out.writeByte((span.reverse() ? REVERSE : 0) | (span.withDeleted() ? WITH_DELETED : 0));
+        out.writeBytes(span.delimiter());
         out.writeBytes(span.after());
-        out.writeVarint(query.limit());
-        out.writeBoolean(query.includeValues());
-        if (extended) {
-            out.writeFixed(query.snapshotId());
-        }
-    }
-
-    static LaneQuery readQuery(ByteReader in, boolean extended) {
-        return new LaneQuery(
-                in.readList(1, ByteReader::readPartition),
-                extended ? readSpan(in) : KeySpan.of(in.readBytes(), in.readBytes()),
-                in.readVarint(Integer.MAX_VALUE),
-                in.readBoolean(),
-                extended ? in.readFixedLong() : LaneQuery.NO_SNAPSHOT);
     }
 
     private static KeySpan readSpan(ByteReader in) {
@@ -65,13 +76,13 @@ final class ListCodec {
                 (flags & WITH_DELETED) != 0);
     }
 
-    static RpcResponse readPage(ByteReader in, boolean extended) {
-        return new RpcResponse.KeyPage(
-                new LanePage(readKeys(in, extended), in.readBoolean(), in.readList(1, ByteReader::readPartition)),
-                extended);
+    private static Format<List<ListedKey>> keys(boolean extended) {
+        Format<ListedKey> key = Formats.of(
+                MIN_LISTED_KEY_BYTES, (out, item) -> writeKey(out, item, extended), in -> readKey(in, extended));
+        return key.list();
     }
 
-    static void writeKey(ByteWriter out, ListedKey item, boolean extended) {
+    private static void writeKey(ByteWriter out, ListedKey item, boolean extended) {
         out.writeBytes(item.key());
         out.writeStamp(item.etag());
         out.writeVarint(item.version());
@@ -88,10 +99,6 @@ final class ListCodec {
             out.writeVarint(item.fencingNumber());
         }
         item.value().ifPresent(value -> out.writeBytes(item.shared()));
-    }
-
-    static List<ListedKey> readKeys(ByteReader from, boolean extended) {
-        return from.readList(MIN_LISTED_KEY_BYTES, in -> readKey(in, extended));
     }
 
     private static ListedKey readKey(ByteReader in, boolean extended) {

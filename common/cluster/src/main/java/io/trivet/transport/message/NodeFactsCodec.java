@@ -1,7 +1,12 @@
 package io.trivet.transport.message;
 
-import io.trivet.core.data.ByteReader;
-import io.trivet.core.data.ByteWriter;
+import static io.trivet.transport.message.Formats.BOOLEAN;
+import static io.trivet.transport.message.Formats.FIXED_LONG;
+import static io.trivet.transport.message.Formats.INT;
+import static io.trivet.transport.message.Formats.LONG;
+import static io.trivet.transport.message.Formats.TEXT;
+import static io.trivet.transport.message.Formats.fields;
+
 import io.trivet.transport.message.NodeFacts.Link;
 import io.trivet.transport.message.NodeFacts.OpenTransaction;
 import io.trivet.transport.message.NodeFacts.Postgres;
@@ -11,98 +16,18 @@ import io.trivet.transport.message.NodeInventory.Shared;
 
 /** Encodes {@link NodeFacts} and {@link NodeInventory}. */
 final class NodeFactsCodec {
-    private static final int MIN_LINK_BYTES = 11;
+    private static final Format<Link> LINK = fields(Link.class, TEXT, LONG, BOOLEAN, FIXED_LONG);
+    private static final Format<Settings> SETTINGS = fields(Settings.class, TEXT.list(), BOOLEAN, BOOLEAN, INT);
+    private static final Format<OpenTransaction> TRANSACTION = fields(OpenTransaction.class, TEXT, LONG, LONG);
+    private static final Format<Postgres> POSTGRES =
+            fields(Postgres.class, TEXT, TEXT, BOOLEAN, SETTINGS, INT, LONG, TRANSACTION.optional());
+
+    static final Format<NodeFacts> FACTS = fields(NodeFacts.class, LINK.list(), POSTGRES.optional(), TEXT);
+
+    private static final Format<Reading> READING = fields(Reading.class, TEXT, TEXT, FIXED_LONG);
+    private static final Format<Shared> SHARED = fields(Shared.class, TEXT, TEXT, TEXT);
+
+    static final Format<NodeInventory> INVENTORY = fields(NodeInventory.class, LONG, READING.list(), SHARED.list());
 
     private NodeFactsCodec() {}
-
-    static void write(ByteWriter out, NodeFacts facts) {
-        out.writeList(facts.links(), NodeFactsCodec::writeLink);
-        out.writeOptional(facts.postgres(), NodeFactsCodec::writePostgres);
-        out.writeString(facts.postgresError());
-    }
-
-    static NodeFacts read(ByteReader in) {
-        return new NodeFacts(
-                in.readList(MIN_LINK_BYTES, NodeFactsCodec::readLink),
-                in.readOptional(NodeFactsCodec::readPostgres),
-                in.readString());
-    }
-
-    static void writeInventory(ByteWriter out, NodeInventory inventory) {
-        out.writeVarint(inventory.uptimeMillis());
-        out.writeList(inventory.readings(), (to, reading) -> {
-            to.writeString(reading.gauge());
-            to.writeString(reading.subject());
-            to.writeFixed(reading.value());
-        });
-        out.writeList(inventory.shared(), (to, shared) -> {
-            to.writeString(shared.name());
-            to.writeString(shared.fingerprint());
-            to.writeString(shared.shown());
-        });
-    }
-
-    static NodeInventory readInventory(ByteReader in) {
-        return new NodeInventory(
-                in.readVarint(),
-                in.readList(10, from -> new Reading(from.readString(), from.readString(), from.readFixedLong())),
-                in.readList(3, from -> new Shared(from.readString(), from.readString(), from.readString())));
-    }
-
-    private static void writeLink(ByteWriter out, Link link) {
-        out.writeString(link.to());
-        out.writeVarint(link.roundTripMicros());
-        out.writeBoolean(link.relayed());
-        out.writeFixed(link.clockAheadMillis());
-    }
-
-    private static Link readLink(ByteReader in) {
-        return new Link(in.readString(), in.readVarint(), in.readBoolean(), in.readFixedLong());
-    }
-
-    private static void writePostgres(ByteWriter out, Postgres postgres) {
-        out.writeString(postgres.serverId());
-        out.writeString(postgres.version());
-        out.writeBoolean(postgres.tested());
-        writeSettings(out, postgres.settings());
-        out.writeVarint(postgres.connections());
-        out.writeVarint(postgres.checksumFailures());
-        out.writeOptional(postgres.oldestTransaction(), NodeFactsCodec::writeTransaction);
-    }
-
-    private static Postgres readPostgres(ByteReader in) {
-        return new Postgres(
-                in.readString(),
-                in.readString(),
-                in.readBoolean(),
-                readSettings(in),
-                in.readVarint(Integer.MAX_VALUE),
-                in.readVarint(),
-                in.readOptional(NodeFactsCodec::readTransaction));
-    }
-
-    private static void writeSettings(ByteWriter out, Settings settings) {
-        out.writeList(settings.unsafe(), ByteWriter::writeString);
-        out.writeBoolean(settings.checksums());
-        out.writeBoolean(settings.autovacuum());
-        out.writeVarint(settings.maxConnections());
-    }
-
-    private static Settings readSettings(ByteReader in) {
-        return new Settings(
-                in.readList(1, ByteReader::readString),
-                in.readBoolean(),
-                in.readBoolean(),
-                in.readVarint(Integer.MAX_VALUE));
-    }
-
-    private static void writeTransaction(ByteWriter out, OpenTransaction transaction) {
-        out.writeString(transaction.holder());
-        out.writeVarint(transaction.seconds());
-        out.writeVarint(transaction.laterWrites());
-    }
-
-    private static OpenTransaction readTransaction(ByteReader in) {
-        return new OpenTransaction(in.readString(), in.readVarint(), in.readVarint());
-    }
 }

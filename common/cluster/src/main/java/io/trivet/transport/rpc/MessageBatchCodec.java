@@ -60,7 +60,7 @@ final class MessageBatchCodec {
         ByteWriter header = new ByteWriter(HEADER_BYTES);
         header.writeByte(FORMAT);
         header.writeString(from.address());
-        header.writeOptional(from.state().lineage(), HeartbeatCodec::writeLineage);
+        HeartbeatCodec.LINEAGE.write(header, from.state().lineage());
         header.writeVarint(from.state().mapVersion());
         header.writeVarint(sentAt);
         header.writeVarint(count);
@@ -75,8 +75,7 @@ final class MessageBatchCodec {
         require(in.readByte() == FORMAT, "unknown batch format");
         String address = EventBusAddresses.read(in);
         require(!EventBusAddresses.isLocal(address), "local return address in a remote batch");
-        MessageBatch.SenderState state =
-                new MessageBatch.SenderState(in.readOptional(HeartbeatCodec::readLineage), in.readVarint());
+        MessageBatch.SenderState state = new MessageBatch.SenderState(HeartbeatCodec.LINEAGE.read(in), in.readVarint());
         long sentAt = in.readVarint();
         MessageBatch decoded = new MessageBatch(
                 new MessageBatch.Sender(address, state),

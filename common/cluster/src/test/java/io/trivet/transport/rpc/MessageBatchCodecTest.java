@@ -38,9 +38,7 @@ class MessageBatchCodecTest {
         }
     }
 
-    /**
-     * Ensures that the other tests cover every new message type. A codec silently skips a type that it does not know.
-     */
+    /** Ensures that the other tests cover every new message type. */
     @Test
     void thereIsASampleOfEveryMessage() {
         MessageBatchSamples samples = new MessageBatchSamples(4);

@@ -21,11 +21,6 @@ public record KeySpan(
         return new KeySpan(prefix, Bytes.EMPTY, Bytes.EMPTY, false, Bytes.EMPTY, after, false);
     }
 
-    /** Whether only {@code prefix} and {@code after} are set. */
-    public boolean isPlain() {
-        return equals(of(prefix, after));
-    }
-
     public Comparator<Bytes> order() {
         return reverse ? Comparator.reverseOrder() : Comparator.naturalOrder();
     }

@@ -13,9 +13,4 @@ public record LaneQuery(List<Integer> partitions, KeySpan span, int limit, boole
     boolean needsMark() {
         return snapshotId != NO_SNAPSHOT && snapshotId != ESTIMATE;
     }
-
-    /** Whether this query fits into the short form of its message. */
-    public boolean isPlain() {
-        return span.isPlain() && snapshotId == NO_SNAPSHOT;
-    }
 }

@@ -18,10 +18,6 @@ public record ChangePoll(
         long waitMillis,
         Optional<PrefixSet> prefixes,
         PrefixSet keys) {
-    public ChangePoll withKeys(PrefixSet other) {
-        return new ChangePoll(positions, includeValues, waitMillis, prefixes, other);
-    }
-
     public boolean isFiltered() {
         return !keys.equals(PrefixSet.ALL);
     }

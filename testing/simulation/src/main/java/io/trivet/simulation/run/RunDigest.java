@@ -14,7 +14,9 @@ import io.trivet.core.watch.Change;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
 import io.trivet.fixture.VirtualTime;
+import io.trivet.transport.message.Format;
 import io.trivet.transport.message.OperationCodec;
+import io.trivet.transport.message.OutcomeCodec;
 import io.trivet.transport.message.ReplicaMessageCodec;
 import io.trivet.transport.message.WatchCodec;
 import java.util.function.Consumer;
@@ -53,19 +55,19 @@ public final class RunDigest {
     }
 
     public void addReplicaRequest(int from, int to, ReplicaRequest<?> request) {
-        add(Event.REPLICA_REQUEST, from, to, out -> ReplicaMessageCodec.writeRequest(out, request));
+        add(Event.REPLICA_REQUEST, from, to, out -> ReplicaMessageCodec.REQUEST.write(out, request));
     }
 
     public void addReplicaResponse(int from, int to, ReplicaResponse response) {
-        add(Event.REPLICA_RESPONSE, from, to, out -> ReplicaMessageCodec.writeResponse(out, response));
+        add(Event.REPLICA_RESPONSE, from, to, out -> ReplicaMessageCodec.RESPONSE.write(out, response));
     }
 
     public void addOperationRequest(int from, int to, OperationRequest request) {
-        add(Event.OPERATION_REQUEST, from, to, out -> OperationCodec.writeRequest(out, request));
+        add(Event.OPERATION_REQUEST, from, to, out -> OperationCodec.REQUEST.write(out, request));
     }
 
     public void addOperationResponse(int from, int to, OperationResponse response) {
-        add(Event.OPERATION_RESPONSE, from, to, out -> OperationCodec.writeResponse(out, response));
+        add(Event.OPERATION_RESPONSE, from, to, out -> OutcomeCodec.RESPONSE.write(out, response));
     }
 
     public void addCommit(int worker, ReplicaStorage.Write write, ReplicaStorage.CommitResult committed) {
@@ -91,11 +93,12 @@ public final class RunDigest {
     }
 
     public void addWatchRequest(int from, int to, ChangePoll request) {
-        add(Event.WATCH_REQUEST, from, to, out -> WatchCodec.writeRequest(out, request));
+        Format<ChangePoll> format = request.isFiltered() ? WatchCodec.FILTERED_POLL : WatchCodec.POLL;
+        add(Event.WATCH_REQUEST, from, to, out -> format.write(out, request));
     }
 
     public void addWatchResponse(int from, int to, ChangeBatch response) {
-        add(Event.WATCH_RESPONSE, from, to, out -> WatchCodec.writeResponse(out, response));
+        add(Event.WATCH_RESPONSE, from, to, out -> WatchCodec.BATCH.write(out, response));
     }
 
     public void addWatchChange(int watcher, Change change) {
