@@ -47,12 +47,6 @@
     <property name="files" value="src.test.java|AuditLog\.java$"/>
   </module>
 
-  <!-- A codec has one branch for each type of message. Splitting that list would not make it clearer. -->
-  <module name="SuppressionSingleFilter">
-    <property name="checks" value="MethodLength"/>
-    <property name="files" value="Codec\.java$"/>
-  </module>
-
   <module name="TreeWalker">
     <module name="MethodLength">
       <property name="max" value="50"/>
