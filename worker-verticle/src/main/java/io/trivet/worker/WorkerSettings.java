@@ -90,16 +90,6 @@ public record WorkerSettings(
             "300ms",
             "If PostgreSQL answers no write or no read for this long, other workers become leaders."
                     + " The limit grows by itself while most workers are slow. Raise it if single disks often pause.");
-    private static final Setting<Integer> PARTITION_CACHE_KEYS = Setting.of(
-            "PARTITION_CACHE_KEYS",
-            SettingType.integer(100, 10_000_000),
-            String.valueOf(ConsensusSettings.Cache.DEFAULT.keys()),
-            "Superseded by `MEMORY`. The number of keys that a leader keeps in the heap for each partition.");
-    private static final Setting<Long> PARTITION_CACHE_SIZE = Setting.of(
-            "PARTITION_CACHE_SIZE",
-            SettingType.SIZE.where(size -> size >= 1 << 10, "a size of at least 1KiB"),
-            "1MiB",
-            "Superseded by `MEMORY`. The heap for the values of each partition. All together get 1/16 of the heap.");
     private static final Setting<Optional<Long>> WORKER_CACHE_SIZE = Setting.optional(
             "WORKER_CACHE_SIZE",
             SettingType.SIZE,
@@ -133,8 +123,6 @@ public record WorkerSettings(
             POSTGRES_DISK_SIZE,
             STORAGE_THREADS,
             STALL_LIMIT,
-            PARTITION_CACHE_KEYS,
-            PARTITION_CACHE_SIZE,
             WORKER_CACHE_SIZE,
             PURGE_AFTER,
             WATCH_HISTORY_KEYS,
@@ -200,8 +188,8 @@ public record WorkerSettings(
                                 retention.maxIdAheadMillis(),
                                 configuration.get(PURGE_AFTER).toMillis())),
                 ConsensusSettings.Limits.withCache(new ConsensusSettings.Cache(
-                        configuration.get(PARTITION_CACHE_KEYS),
-                        configuration.get(PARTITION_CACHE_SIZE),
+                        ConsensusSettings.Cache.DEFAULT.keys(),
+                        ConsensusSettings.Cache.DEFAULT.bytes(),
                         memory.heap() / PARTITION_CACHE_HEAP_DIVISOR / configuration.get(STORAGE_THREADS),
                         memory.cacheBytes(configuration.get(WORKER_CACHE_SIZE)) / configuration.get(STORAGE_THREADS))));
     }

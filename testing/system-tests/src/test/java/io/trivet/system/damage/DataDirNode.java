@@ -61,7 +61,6 @@ public final class DataDirNode {
                 .put("PARTITIONS", 3)
                 .put("PURGE_AFTER", "1s")
                 // A leader's cache would hide the damage.
-                .put("PARTITION_CACHE_KEYS", 100)
                 .put("WORKER_CACHE_SIZE", "0B");
         config = Files.writeString(home.resolve(address.name() + ".json"), settings.encode());
     }

@@ -21,7 +21,9 @@ import java.util.stream.Stream;
 /** Writes and deletes keys through a healthy node, and knows the only right answer to each GET. */
 public final class KnownKeys {
 
-    private static final int KEYS = 600;
+    /** Each of the three partitions has more keys than its leader caches. The cache would hide the damage. */
+    private static final int KEYS = 1_800;
+
     private static final int HOT_KEYS = 8;
     private static final int PARALLEL_REQUESTS = 30;
     private static final String ABSENT = "";
