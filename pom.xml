@@ -527,6 +527,7 @@
     <profile>
       <id>full</id>
       <modules>
+        <module>testing/support</module>
         <module>testing/benchmark</module>
         <module>testing/system-tests</module>
         <!-- Needs Chromium and a large download. -->

@@ -29,6 +29,12 @@
     </dependency>
     <dependency>
       <groupId>io.trivet</groupId>
+      <artifactId>trivet-test-support</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.trivet</groupId>
       <artifactId>trivet-core-protocol</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

@@ -1,6 +1,6 @@
 package io.trivet.browser;
 
-import io.trivet.local.tools.StallMonitor;
+import io.trivet.support.StallMonitor;
 import java.io.IOException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -11,7 +11,7 @@ import io.trivet.fixture.TestRun;
 import io.trivet.fixture.Waits;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.TrivetClusterOptions;
-import io.trivet.local.tools.StallMonitor;
+import io.trivet.support.StallMonitor;
 import io.trivet.system.check.IncrementTally;
 import io.trivet.system.support.TimedWait;
 import io.vertx.core.Future;

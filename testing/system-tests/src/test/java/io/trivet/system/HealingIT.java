@@ -2,7 +2,7 @@ package io.trivet.system;
 
 import io.trivet.api.ClusterStatus;
 import io.trivet.fixture.TestRun;
-import io.trivet.local.tools.StallMonitor;
+import io.trivet.support.StallMonitor;
 import io.trivet.system.chaos.DrainFaults;
 import io.trivet.system.check.ClientSeconds;
 import io.trivet.system.check.GuaranteeViolation;

@@ -2,7 +2,7 @@ package io.trivet.system;
 
 import io.trivet.fixture.TestRun;
 import io.trivet.fixture.Waits;
-import io.trivet.local.tools.StallMonitor;
+import io.trivet.support.StallMonitor;
 import io.trivet.system.check.ClientSeconds;
 import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.cluster.TestHttpClient.Request;

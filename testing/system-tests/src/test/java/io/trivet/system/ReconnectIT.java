@@ -7,7 +7,7 @@ import io.trivet.client.TrivetClientOptions;
 import io.trivet.fixture.TestRun;
 import io.trivet.fixture.Waits;
 import io.trivet.local.tools.HttpAccess;
-import io.trivet.local.tools.LocalHttpClient;
+import io.trivet.support.LocalHttpClient;
 import io.trivet.system.cluster.LocalTestCluster;
 import io.trivet.system.cluster.LoopbackCut;
 import io.trivet.system.cluster.NodeUnderTest;

@@ -13,12 +13,14 @@ import io.trivet.local.cluster.ClusterSpec;
 import io.trivet.local.cluster.LocalSecurity;
 import io.trivet.local.cluster.TlsMode;
 import io.trivet.local.tools.HttpAccess;
-import io.trivet.local.tools.LocalHttpClient;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.UserError;
 import io.trivet.tls.ReloadingTls;
 import io.trivet.tls.TlsFiles;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,19 +77,27 @@ class LocalSecurityIT {
                 new CertificateProfile(CertificateProfile.Type.NODE, "w1", List.of("w1.example"));
         Vertx vertx = Vertx.vertx();
         try {
-            LocalHttpClient http = new LocalHttpClient(vertx, Duration.ofSeconds(30), 1, access);
+            HttpClient http = vertx.createHttpClient(access.clientOptions());
             int genuine = serve(vertx, authority.node("w1"));
             assertEquals(200, access.open(genuine, "/", 30_000).getResponseCode());
-            assertTrue(http.isOk(genuine, "/").await());
+            assertTrue(connects(http, genuine));
             for (IssuedCertificate unfit :
                     List.of(CertificateAuthority.create().node("w1"), authority.issue(elsewhere, Duration.ofDays(1)))) {
                 int port = serve(vertx, unfit);
                 assertThrows(SSLHandshakeException.class, access.open(port, "/", 30_000)::getResponseCode);
-                assertFalse(http.isOk(port, "/").await());
+                assertFalse(connects(http, port));
             }
         } finally {
             vertx.close().await();
         }
+    }
+
+    private static boolean connects(HttpClient http, int port) {
+        return http.request(HttpMethod.GET, port, LocalPorts.HOST, "/")
+                .compose(HttpClientRequest::send)
+                .map(true)
+                .otherwise(false)
+                .await();
     }
 
     private int serve(Vertx vertx, IssuedCertificate certificate) {

@@ -2,13 +2,13 @@ package io.trivet.benchmark.faults;
 
 import io.trivet.benchmark.faults.FaultTarget.EntryPoint;
 import io.trivet.local.cluster.LocalCluster;
-import io.trivet.local.tools.BlockingWait;
 import io.trivet.local.tools.Cancellation;
 import io.trivet.local.tools.HttpAccess;
-import io.trivet.local.tools.LocalHttpClient;
-import io.trivet.local.tools.StallMonitor;
 import io.trivet.local.tools.Terminal;
 import io.trivet.local.tools.UserError;
+import io.trivet.support.BlockingWait;
+import io.trivet.support.LocalHttpClient;
+import io.trivet.support.StallMonitor;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

@@ -2,8 +2,8 @@ package io.trivet.benchmark.faults;
 
 import io.trivet.benchmark.faults.FaultTarget.EntryPoint;
 import io.trivet.benchmark.tools.Base64Text;
-import io.trivet.local.tools.LocalHttpClient;
-import io.trivet.local.tools.LocalHttpClient.Response;
+import io.trivet.support.LocalHttpClient;
+import io.trivet.support.LocalHttpClient.Response;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;

@@ -1,7 +1,7 @@
 package io.trivet.benchmark.faults;
 
 import io.trivet.benchmark.faults.FaultTarget.EntryPoint;
-import io.trivet.local.tools.LocalHttpClient.NotSentException;
+import io.trivet.support.LocalHttpClient.NotSentException;
 import io.vertx.core.Future;
 
 /** The two operations that the demo's clients need from a store. Both complete within a timeout. */

@@ -4,9 +4,9 @@ import static io.trivet.benchmark.tools.Base64Text.decoded;
 import static io.trivet.benchmark.tools.Base64Text.encoded;
 
 import io.trivet.benchmark.faults.FaultTarget.EntryPoint;
-import io.trivet.local.tools.LocalHttpClient;
-import io.trivet.local.tools.LocalHttpClient.Request;
-import io.trivet.local.tools.LocalHttpClient.Response;
+import io.trivet.support.LocalHttpClient;
+import io.trivet.support.LocalHttpClient.Request;
+import io.trivet.support.LocalHttpClient.Response;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;

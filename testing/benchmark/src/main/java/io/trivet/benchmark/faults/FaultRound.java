@@ -1,7 +1,7 @@
 package io.trivet.benchmark.faults;
 
 import io.trivet.benchmark.faults.ClientTimeline.Stats;
-import io.trivet.local.tools.StallMonitor;
+import io.trivet.support.StallMonitor;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.trivet.benchmark.faults;
 
 import io.trivet.benchmark.faults.FaultTarget.EntryPoint;
-import io.trivet.local.tools.LocalHttpClient;
+import io.trivet.support.LocalHttpClient;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 

@@ -2,9 +2,9 @@ package io.trivet.benchmark.faults;
 
 import io.trivet.benchmark.tools.RaftProcess;
 import io.trivet.benchmark.tools.RaftProduct;
-import io.trivet.local.tools.LocalHttpClient;
 import io.trivet.local.tools.UserError;
 import io.trivet.postgres.FileTrees;
+import io.trivet.support.LocalHttpClient;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,7 +4,7 @@ import io.trivet.benchmark.faults.FaultTarget.EntryPoint;
 import io.trivet.benchmark.load.TransferLoad;
 import io.trivet.benchmark.load.TrivetNumbers;
 import io.trivet.benchmark.plan.DataSet;
-import io.trivet.local.tools.LocalHttpClient;
+import io.trivet.support.LocalHttpClient;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

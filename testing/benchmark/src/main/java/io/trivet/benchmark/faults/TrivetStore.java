@@ -1,9 +1,9 @@
 package io.trivet.benchmark.faults;
 
 import io.trivet.benchmark.faults.FaultTarget.EntryPoint;
-import io.trivet.local.tools.LocalHttpClient;
-import io.trivet.local.tools.LocalHttpClient.Request;
-import io.trivet.local.tools.LocalHttpClient.Response;
+import io.trivet.support.LocalHttpClient;
+import io.trivet.support.LocalHttpClient.Request;
+import io.trivet.support.LocalHttpClient.Response;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;

@@ -1,7 +1,7 @@
 package io.trivet.benchmark.faults;
 
 import io.trivet.api.ClusterStatus;
-import io.trivet.local.tools.LocalHttpClient;
+import io.trivet.support.LocalHttpClient;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;

@@ -4,7 +4,7 @@ import static io.trivet.benchmark.tools.Base64Text.decoded;
 import static io.trivet.benchmark.tools.Base64Text.encoded;
 
 import io.trivet.benchmark.load.ClosedLoop.Verdict;
-import io.trivet.local.tools.LocalHttpClient;
+import io.trivet.support.LocalHttpClient;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,8 +1,8 @@
 package io.trivet.benchmark.load;
 
 import io.trivet.benchmark.load.ClosedLoop.Verdict;
-import io.trivet.local.tools.LocalHttpClient;
-import io.trivet.local.tools.LocalHttpClient.Response;
+import io.trivet.support.LocalHttpClient;
+import io.trivet.support.LocalHttpClient.Response;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;

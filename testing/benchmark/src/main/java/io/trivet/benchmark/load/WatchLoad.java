@@ -2,8 +2,8 @@ package io.trivet.benchmark.load;
 
 import io.trivet.benchmark.plan.Measurement;
 import io.trivet.benchmark.tools.Base64Text;
-import io.trivet.local.tools.BlockingWait;
 import io.trivet.local.tools.Cancellation;
+import io.trivet.support.BlockingWait;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpClientResponse;

@@ -1,7 +1,7 @@
 package io.trivet.benchmark.tools;
 
-import io.trivet.local.tools.LocalHttpClient;
 import io.trivet.local.tools.LocalPorts;
+import io.trivet.support.LocalHttpClient;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;

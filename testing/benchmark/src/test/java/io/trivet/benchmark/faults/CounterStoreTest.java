@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.benchmark.faults.CounterStore.Counter;
 import io.trivet.benchmark.faults.CounterStore.WriteOutcome;
-import io.trivet.local.tools.LocalHttpClient.Response;
+import io.trivet.support.LocalHttpClient.Response;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trivet.benchmark.plan.DataSet;
-import io.trivet.local.tools.BlockingWait;
 import io.trivet.local.tools.Cancellation;
+import io.trivet.support.BlockingWait;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;

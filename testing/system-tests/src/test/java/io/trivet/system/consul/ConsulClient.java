@@ -1,8 +1,8 @@
 package io.trivet.system.consul;
 
 import io.trivet.local.tools.HttpAccess;
-import io.trivet.local.tools.LocalHttpClient;
 import io.trivet.local.tools.LocalPorts;
+import io.trivet.support.LocalHttpClient;
 import io.trivet.system.cluster.ClientEventLoop;
 import io.trivet.system.cluster.NodeUnderTest;
 import io.vertx.core.Future;

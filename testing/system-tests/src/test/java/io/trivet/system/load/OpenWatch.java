@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.fixture.Waits;
 import io.trivet.local.tools.HttpAccess;
-import io.trivet.local.tools.LocalHttpClient;
 import io.trivet.local.tools.LocalPorts;
+import io.trivet.support.LocalHttpClient;
 import io.trivet.system.cluster.ClientEventLoop;
 import io.trivet.system.cluster.NodeUnderTest;
 import io.vertx.core.Future;

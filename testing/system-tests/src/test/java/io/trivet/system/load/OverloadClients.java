@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.KeyState;
-import io.trivet.local.tools.LocalHttpClient;
+import io.trivet.support.LocalHttpClient;
 import io.trivet.system.cluster.NodeUnderTest;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -2,7 +2,7 @@ package io.trivet.system.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.trivet.local.tools.LocalHttpClient;
+import io.trivet.support.LocalHttpClient;
 import io.trivet.system.cluster.NodeUnderTest;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,6 +1,6 @@
 package io.trivet.system.load;
 
-import io.trivet.local.tools.LocalHttpClient;
+import io.trivet.support.LocalHttpClient;
 import io.trivet.system.check.CallRecorder;
 import io.trivet.system.check.GuaranteeViolation;
 import io.trivet.system.cluster.NodeUnderTest;

@@ -8,7 +8,7 @@ import io.trivet.fixture.TestRun;
 import io.trivet.fixture.Waits;
 import io.trivet.local.cluster.LocalCluster;
 import io.trivet.local.cluster.TlsMode;
-import io.trivet.local.tools.LocalHttpClient;
+import io.trivet.support.LocalHttpClient;
 import io.trivet.system.cluster.ClientEventLoop;
 import io.trivet.system.cluster.HostShell;
 import io.trivet.system.cluster.LocalCliDriver;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trivet.fixture.TestRun;
 import io.trivet.fixture.Waits;
-import io.trivet.local.tools.LocalHttpClient;
 import io.trivet.local.tools.LocalPorts;
+import io.trivet.support.LocalHttpClient;
 import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.support.TimedWait;
 import io.vertx.core.Vertx;

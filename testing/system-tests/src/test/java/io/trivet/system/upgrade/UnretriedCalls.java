@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.fixture.Waits;
 import io.trivet.local.tools.HttpAccess;
-import io.trivet.local.tools.LocalHttpClient;
+import io.trivet.support.LocalHttpClient;
 import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.load.UnretriedLoad;
 import io.vertx.core.Vertx;

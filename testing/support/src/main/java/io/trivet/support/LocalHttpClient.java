@@ -1,5 +1,7 @@
-package io.trivet.local.tools;
+package io.trivet.support;
 
+import io.trivet.local.tools.HttpAccess;
+import io.trivet.local.tools.LocalPorts;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

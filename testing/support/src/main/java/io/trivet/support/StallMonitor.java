@@ -1,4 +1,4 @@
-package io.trivet.local.tools;
+package io.trivet.support;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

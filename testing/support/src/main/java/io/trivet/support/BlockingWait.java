@@ -1,5 +1,6 @@
-package io.trivet.local.tools;
+package io.trivet.support;
 
+import io.trivet.local.tools.UserError;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;

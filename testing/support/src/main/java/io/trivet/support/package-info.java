@@ -1,0 +1,2 @@
+/** Helpers that the benchmark, the system tests and the browser tests share. */
+package io.trivet.support;
