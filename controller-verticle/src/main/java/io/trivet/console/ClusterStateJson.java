@@ -29,6 +29,7 @@ final class ClusterStateJson {
 
     JsonObject cluster() {
         RebalanceProgress progress = cluster.progress();
+        JsonArray nodes = ClusterEndpoints.toJsonArray(cluster.nodes(), cluster);
         JsonObject json = new JsonObject()
                 .put("self", cluster.self().node().name())
                 .put("moving", progress.moving())
@@ -38,7 +39,7 @@ final class ClusterStateJson {
         cluster.activeController().ifPresent(name -> json.put("active_controller", name));
         cluster.map()
                 .ifPresent(map -> json.put("id", map.clusterId().toString())
-                        .put("verdict", ClusterEndpoints.verdict(cluster, map, progress))
+                        .put("verdict", ClusterEndpoints.verdict(map, progress, nodes))
                         .put("map_version", map.version())
                         .put("replicas", map.replicationFactor()));
         return json;

@@ -95,7 +95,8 @@ public record ClusterVerdict(String health, int underReplicated, List<Finding> f
         });
         node.find("damage", Map.class).map(Fields::new).ifPresent(damage -> {
             boolean remains = damage.count("unrepairable_rows") + damage.count("keys_in_doubt") > 0;
-            findings.add(new Finding(name, "damage", remains, "reports a damaged replica", damage.text("description")));
+            String summary = remains ? "reports a damaged replica" : "has repaired damaged rows";
+            findings.add(new Finding(name, "damage", remains, summary, damage.text("description")));
         });
         return findings;
     }

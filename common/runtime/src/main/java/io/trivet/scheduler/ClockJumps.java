@@ -15,7 +15,7 @@ public final class ClockJumps {
 
     private record Period(long startMillis, long endMillis) {}
 
-    synchronized void onFirstAgreement(long millis) {
+    synchronized void onFirstComparison(long millis) {
         periodStartMillis = millis;
     }
 

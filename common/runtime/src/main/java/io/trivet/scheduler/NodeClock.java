@@ -70,24 +70,32 @@ public final class NodeClock {
         return agreedOrigin.isPresent() && errorMillis() == 0;
     }
 
-    public ClockJumps jumps() {
-        return jumps;
-    }
-
     /** @param origin the agreed time minus the time of the monotonic clock */
     public void onCompared(long origin, boolean systemClockIsWrong) {
-        long now = monotonic.getAsLong();
-        if (agreedOrigin.isEmpty()) {
-            jumps.onFirstAgreement(origin + now);
-        } else if (Math.abs(origin - agreedOrigin.getAsLong()) > VersionList.MAX_SKEW_MILLIS) {
-            jumps.onJump(agreedOrigin.getAsLong() + now, origin + now);
-        }
+        noteJumpTo(origin);
         agreedOrigin = OptionalLong.of(origin);
         outvoted = systemClockIsWrong;
     }
 
     /** @param origin the latest time that a majority has reached, minus the time of the monotonic clock */
     public void onReachedByMajority(long origin) {
+        if (agreedOrigin.isEmpty()) {
+            noteJumpTo(origin);
+        }
         reachedOrigin = OptionalLong.of(origin);
+    }
+
+    private void noteJumpTo(long origin) {
+        long before = agreedMillis();
+        long after = origin + monotonic.getAsLong();
+        if (before == 0) {
+            jumps.onFirstComparison(after);
+        } else if (Math.abs(after - before) > VersionList.MAX_SKEW_MILLIS) {
+            jumps.onJump(before, after);
+        }
+    }
+
+    public ClockJumps jumps() {
+        return jumps;
     }
 }

@@ -47,6 +47,13 @@ class ClockJumpsTest {
     }
 
     @Test
+    void aCorrectionBeforeTheFirstAgreementIsAJump() {
+        clock.onReachedByMajority(-DAY);
+        runWithError(0, 10 * MINUTE);
+        assertTrue(affectsTheLast(11 * MINUTE));
+    }
+
+    @Test
     void clocksThatWereAheadAlsoAffectTheirWrongTimeWhenItArrives() {
         runWithError(0, MINUTE);
         runWithError(DAY, 10 * MINUTE);

@@ -147,7 +147,7 @@ final class StatusWriter {
                 .flatMap(report -> report.verdict().findings().stream())
                 .filter(ClusterVerdict.Finding::needsOperator)
                 .limit(3)
-                .forEach(found -> problems.add(found.node() + " " + found.summary() + ". " + found.detail()));
+                .forEach(finding -> problems.add(problemOf(finding)));
         boolean overdue = previous.conditions().stream()
                 .filter(old ->
                         old.getType().equals("Progressing") && old.getReason().equals(step.reason()))
@@ -159,6 +159,11 @@ final class StatusWriter {
             problems.add(step.message() + " This takes too long. Read 'kubectl get events'.");
         }
         return problems;
+    }
+
+    private static String problemOf(ClusterVerdict.Finding finding) {
+        String refill = " On Kubernetes, a refill has other steps; see docs/how-to/kubernetes.md.";
+        return finding.node() + " " + finding.summary() + ". " + finding.detail() + (finding.isDamage() ? refill : "");
     }
 
     private Optional<String> problemOf(WorkerPod pod) {

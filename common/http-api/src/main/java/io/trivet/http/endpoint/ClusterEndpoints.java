@@ -46,8 +46,9 @@ public final class ClusterEndpoints {
                 .filter(partition -> cluster.leader(partition).isPresent() && !health.isUnavailable(partition))
                 .count();
         RebalanceProgress progress = cluster.progress(health);
+        JsonArray nodes = toJsonArray(cluster.nodes(), cluster);
         JsonObject json = new JsonObject()
-                .put("verdict", verdict(cluster, map, progress))
+                .put("verdict", verdict(map, progress, nodes))
                 .put("cluster_id", map.clusterId().toString())
                 .put("cluster_version", map.clusterVersion())
                 .put("map_version", map.version())
@@ -58,7 +59,7 @@ public final class ClusterEndpoints {
                 .put("progress", rebalance.toJson(progress))
                 .put("workers", ClusterSummary.workersByHealth(cluster))
                 .put("answered_by", cluster.self().node().name())
-                .put("nodes", toJsonArray(cluster.nodes()));
+                .put("nodes", nodes);
         cluster.activeController().ifPresent(name -> json.put("active_controller", name));
         if (map.wasRecovered()) {
             json.put("last_recovery_map_version", map.recoveredInVersion());
@@ -73,17 +74,19 @@ public final class ClusterEndpoints {
         return ApiResponse.json(200, json);
     }
 
-    /** Judges the encoded facts, so that a client reaches the same verdict for a server that sends only the facts. */
-    public static JsonObject verdict(ClusterInfo cluster, ClusterMap map, RebalanceProgress progress) {
+    /**
+     * Judges the encoded facts, so that a client reaches the same verdict for a server that sends only the facts.
+     *
+     * @param nodes must be the array that the response has. A second look at the nodes might contradict the verdict.
+     */
+    public static JsonObject verdict(ClusterMap map, RebalanceProgress progress, JsonArray nodes) {
+        Map<String, Integer> counts =
+                Map.of("under_replicated", progress.underReplicated(), "unavailable", progress.unavailable());
         ClusterVerdict verdict = ClusterVerdict.of(Map.of(
                 "partitions", map.partitions().size(),
                 "replicas", map.replicationFactor(),
-                "progress",
-                        Map.of("under_replicated", progress.underReplicated(), "unavailable", progress.unavailable()),
-                "nodes",
-                        cluster.nodes().stream()
-                                .map(node -> toJson(node, cluster).getMap())
-                                .toList()));
+                "progress", counts,
+                "nodes", nodes.getList()));
         List<JsonObject> findings = verdict.findings().stream()
                 .map(finding -> JsonObject.of("node", finding.node(), "kind", finding.kind())
                         .put("needs_operator", finding.needsOperator())
@@ -95,7 +98,7 @@ public final class ClusterEndpoints {
     }
 
     public ApiResponse workers() {
-        return ApiResponse.json(200, new JsonObject().put("workers", toJsonArray(ClusterSummary.workers(cluster))));
+        return ApiResponse.json(200, JsonObject.of("workers", toJsonArray(ClusterSummary.workers(cluster), cluster)));
     }
 
     public ApiResponse worker(ApiRequest request) {
@@ -167,8 +170,8 @@ public final class ClusterEndpoints {
         return addresses;
     }
 
-    private JsonArray toJsonArray(List<NodeStatus> nodes) {
-        return new JsonArray(nodes.stream().map(node -> toJson(node, cluster)).toList());
+    public static JsonArray toJsonArray(List<NodeStatus> nodes, ClusterInfo cluster) {
+        return new JsonArray(nodes.stream().map(node -> toJson(node, cluster).getMap()).toList());
     }
 
     private static JsonObject toJson(NodeStatus status, ClusterInfo cluster) {

@@ -16,7 +16,7 @@ const LIVE_CHECKS = ["nodes", "databases", "controller", "partitions", "disks"];
 export function problems(store) {
   const activity = store.get("activity-outdated") ? undefined : store.get("activity");
   const { verdict, under_replicated: underReplicated, moving, waiting } = store.get("cluster");
-  const findings = verdict?.findings.map(fromVerdict) ?? [];
+  const findings = (condition) => fromVerdict(verdict?.findings.filter(condition) ?? []);
   const lostQuorum = noQuorum(store);
   const failed = failedNodes(store);
   const moves = underReplicated > 0 ? problem("warn", `Replicas are being rebuilt. ${AVAILABLE}`)
@@ -24,13 +24,14 @@ export function problems(store) {
     : moving + waiting > 0 && problem("info", `Partitions are moving. ${AVAILABLE}`);
   return [
     lostQuorum,
-    findings.filter(({ kind }) => kind === "error"),
+    findings((finding) => finding.needs_operator),
     !lostQuorum && failed,
     !isDemonstration(store) && diagnosed(store.get("diagnosis")?.checks ?? []),
     activity?.findings.map((finding) => (isFlood(finding) && floodedKey(activity)) || fromFinding(finding)),
-    findings.filter(({ kind }) => kind === "warn"),
+    findings((finding) => !finding.needs_operator && finding.kind !== "damage"),
     activity && [failing(activity), !activity.findings.some(isFlood) && slow(activity)],
     !lostQuorum && !failed && moves,
+    findings((finding) => !finding.needs_operator && finding.kind === "damage"),
   ].flat().filter(Boolean);
 }
 
@@ -38,9 +39,14 @@ export function problem(kind, title, cause) {
   return { kind, title, cause };
 }
 
-function fromVerdict({ node, kind, needs_operator: needsOperator, summary, detail }) {
-  const cause = kind === "disk" ? `${detail} To see what fills it, press Measure under “Largest folders”.` : detail;
-  return problem(needsOperator ? "error" : "warn", `${node} ${summary}.`, cause);
+/** The headline has room for two problems, so equal findings on several nodes count as one. */
+function fromVerdict(findings) {
+  return [...new Set(findings.map(({ summary }) => summary))].map((summary) => {
+    const [first, ...others] = findings.filter((finding) => finding.summary === summary);
+    const cause = [others.length > 0 && `The same holds for ${others.map(({ node }) => node).join(", ")}.`, first.detail,
+      first.kind === "disk" && "To see what fills it, press Measure under “Largest folders”."];
+    return problem(first.needs_operator ? "error" : "warn", `${first.node} ${summary}.`, cause.filter(Boolean).join(" "));
+  });
 }
 
 function isFull(worker) {

@@ -79,7 +79,7 @@ public record BackupLocation(BackupFolder folder, String name) {
                     + (prefix.isEmpty() ? "" : " or of this prefix") + ". Name a file in it");
         } else if (files.size() > 1 && files.get(0).name.compareTo(future.name) > 0) {
             throw new IOException(files.get(0).name + " has a date in the future, so it may not be the newest backup."
-                    + " Name a file in the folder");
+                    + " Check the clock of this machine, or name a file in the folder");
         }
         return files.get(0);
     }
