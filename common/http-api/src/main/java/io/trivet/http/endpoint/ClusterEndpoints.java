@@ -171,7 +171,8 @@ public final class ClusterEndpoints {
     }
 
     public static JsonArray toJsonArray(List<NodeStatus> nodes, ClusterInfo cluster) {
-        return new JsonArray(nodes.stream().map(node -> toJson(node, cluster).getMap()).toList());
+        return new JsonArray(
+                nodes.stream().map(node -> toJson(node, cluster).getMap()).toList());
     }
 
     private static JsonObject toJson(NodeStatus status, ClusterInfo cluster) {

@@ -106,7 +106,8 @@ public final class ClusterCalls {
                 : withOperations(caller, operations, timeoutMillis, rest);
     }
 
-    private <T> Future<T> inBulk(Caller caller, int operations, long bytes, long timeoutMillis, Supplier<Future<T>> rest) {
+    private <T> Future<T> inBulk(
+            Caller caller, int operations, long bytes, long timeoutMillis, Supplier<Future<T>> rest) {
         caller.turn().leave();
         long heldBytes = (long) operations * ResultJson.BYTES_PER_OPERATION;
         Work work = new Work(Work.Kind.ORDINARY, operations, bytes, heldBytes);

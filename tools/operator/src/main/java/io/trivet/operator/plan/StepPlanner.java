@@ -217,7 +217,11 @@ public final class StepPlanner {
                 .or(() -> report.verdict().damagedWorkers().stream()
                         .filter(other -> pod.claimDeleted() && !other.equals(pod.name()))
                         .findFirst()
-                        .map(other -> Step.waiting("WaitingForRepair", "Waiting until " + other + " is repaired. To go on, and risk its damaged keys, delete the pod " + pod.name() + " yourself.")))
+                        .map(other -> Step.waiting(
+                                "WaitingForRepair",
+                                "Waiting until " + other
+                                        + " is repaired. To go on, and risk its damaged keys, delete the pod "
+                                        + pod.name() + " yourself.")))
                 .or(() -> pods.stream()
                         .filter(other -> other != pod && other.isReady() && !other.isOlderThan(SETTLE))
                         .findFirst()
