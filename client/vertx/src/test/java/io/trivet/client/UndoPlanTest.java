@@ -12,9 +12,11 @@ class UndoPlanTest extends ScriptedClientFixture {
     /** The pages can come from different nodes, and a restarted node has forgotten the jump. */
     @Test
     void anUndoNeedsForceIfOnePageReportsAJumpOfTheClocks() {
-        TrivetClient client = clientOf(node(ScriptedNode.status(200, """
-                        {"steps": [], "to": "2030-01-31T12:00:00Z", "time_unclear": true, "next": "YQ"}"""), ScriptedNode.status(200, """
-                        {"steps": [], "to": "2030-01-31T12:00:00Z"}""")));
+        String first = """
+                {"steps": [], "to": "2030-01-31T12:00:00Z", "time_unclear": true, "next": "YQ"}""";
+        String last = """
+                {"steps": [], "to": "2030-01-31T12:00:00Z"}""";
+        TrivetClient client = clientOf(node(ScriptedNode.status(200, first), ScriptedNode.status(200, last)));
         UndoPlan plan = client.planUndo("a", true, "10m").await();
 
         NotDoneException refusal = assertThrows(NotDoneException.class, client.undo(plan, done -> {})::await);

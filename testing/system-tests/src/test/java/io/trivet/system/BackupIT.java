@@ -146,14 +146,14 @@ class BackupIT {
                 .says("it ends too early. No key was changed.");
         run("""
                 mkdir mixed
-                cp backups/* mixed/trivet-20270101T000000Z.backup
-                cp backups/* mixed/trivet-20270102T000000Z.backup
-                cp cut.backup mixed/trivet-20270103T000000Z.backup
-                echo text >mixed/trivet-20270104T000000Z.backup
+                cp backups/* mixed/trivet-20200101T000000Z.backup
+                cp backups/* mixed/trivet-20200102T000000Z.backup
+                cp cut.backup mixed/trivet-20200103T000000Z.backup
+                echo text >mixed/trivet-20200104T000000Z.backup
                 trivet backup verify mixed/""")
                 .exits(1)
-                .says("20270104T000000Z.backup: the file is not a Trivet backup")
-                .says("20270102T000000Z.backup is the newest intact backup.");
+                .says("20200104T000000Z.backup: the file is not a Trivet backup")
+                .says("20200102T000000Z.backup is the newest intact backup.");
         run("trivet restore backups/ --prefix shop/").exits(4).says("'shop/changed'");
         Waits.awaitInCluster(() -> client.get("shop/brief").await().isEmpty());
         String overwrite = "trivet restore backups/ --prefix shop/ --existing overwrite --skip shop/cache/ -o json";
