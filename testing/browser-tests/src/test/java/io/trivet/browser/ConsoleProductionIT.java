@@ -126,7 +126,8 @@ final class ConsoleProductionIT {
         // The machine's disk may be nearly full. A route cannot edit the stream of events that reports this.
         page.addInitScript("""
                 const parseJson = JSON.parse;
-                JSON.parse = (text) => parseJson(text, (name, value) => (["disk", "verdict"].includes(name) ? undefined : value));
+                const hidden = ["disk", "verdict"];
+                JSON.parse = (text) => parseJson(text, (name, value) => (hidden.includes(name) ? undefined : value));
                 """);
         JsonObject activity =
                 new JsonObject(page.request().get(url + "/v1/activity").text());
