@@ -1,5 +1,6 @@
 package io.trivet.worker;
 
+import io.trivet.core.backup.BackupRequestHandler;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.watch.WatchFeed;
 import io.trivet.postgres.OwnPostgres;
@@ -154,6 +155,7 @@ public record WorkerSettings(
                         configuration.get(STALL_LIMIT).toMillis(),
                         RECONNECT_MILLIS,
                         RESPONSE_TIMEOUT_MILLIS,
+                        BackupRequestHandler.DEFAULT_OUTDATED_BYTES,
                         consensus(configuration, memory)),
                 new WatchFeed.Limits(
                         configuration.get(WATCH_HISTORY_KEYS),

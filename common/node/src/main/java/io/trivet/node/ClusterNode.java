@@ -40,9 +40,8 @@ public final class ClusterNode {
     private RpcHandler doctor = (from, request) -> Future.failedFuture("this node has no HTTP server");
     private String url = "";
 
-    /** @param requestMillis the timeout of an operation that names none */
     public record Settings(
-            String name, String zone, int lanes, long requestMillis, FailureDetectionSettings detection) {
+            String name, String zone, int lanes, GatewaySettings gateway, FailureDetectionSettings detection) {
         Heartbeat.Role role() {
             return lanes == NO_LANES ? Heartbeat.Role.CONTROLLER : Heartbeat.Role.WORKER;
         }
@@ -128,7 +127,7 @@ public final class ClusterNode {
         SplittableRandom random = new SplittableRandom(loop.random().nextLong());
         return new Gateway(
                 random.nextInt(),
-                GatewaySettings.DEFAULTS.withDefaultTimeout(settings.requestMillis()),
+                settings.gateway(),
                 loop,
                 random::nextLong,
                 new RpcWorkerClient(own, loop, membership.directory(), view, MAP_TIMEOUT_MILLIS));

@@ -3,6 +3,7 @@ package io.trivet.server;
 import io.trivet.audit.AuditSettings;
 import io.trivet.auth.AuthSettings;
 import io.trivet.auth.OidcSettings;
+import io.trivet.core.routing.GatewaySettings;
 import io.trivet.doctor.InventorySource;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.NodeStatus;
@@ -104,7 +105,8 @@ public record ServerSettings(
     }
 
     public ClusterNode.Settings ofNode(int lanes) {
-        return new ClusterNode.Settings(name, zone, lanes, api.timeouts().requestMillis(), detection);
+        GatewaySettings gateway = GatewaySettings.DEFAULTS.withDefaultTimeout(api.timeouts().requestMillis());
+        return new ClusterNode.Settings(name, zone, lanes, gateway, detection);
     }
 
     public static ServerSettings read(Configuration configuration) {
