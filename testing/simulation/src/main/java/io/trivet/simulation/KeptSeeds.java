@@ -1,6 +1,6 @@
 package io.trivet.simulation;
 
-import io.trivet.simulation.cluster.Simulation;
+import io.trivet.simulation.node.Simulation;
 import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.RunResult;
 import java.io.IOException;

@@ -59,8 +59,10 @@ final class SimulateOptions {
     @Option(names = "--upgrades", description = "Add a rolling upgrade and a rollback, and select their mutants.")
     boolean upgrades;
 
-    @Option(names = "--nodes", description = "Run the real workers and controllers, and select their mutants.")
-    boolean nodes;
+    @Option(
+            names = "--healing",
+            description = "Use the real time limits, require complete healing, and select the mutants for that.")
+    boolean healing;
 
     @Option(names = "--quick", description = "Leave out the mutants that may need more than 5,000 seeds.")
     private boolean quick;
@@ -98,9 +100,9 @@ final class SimulateOptions {
     }
 
     private List<Mutant> candidates() {
-        if (nodes) {
-            // A name may select any mutant, to find out whether real nodes catch it.
-            return mutant.isPresent() ? Mutants.all().toList() : Mutants.nodes();
+        if (healing) {
+            // A name may select any mutant, to find out whether these runs catch it.
+            return mutant.isPresent() ? Mutants.all().toList() : Mutants.healing();
         }
         if (upgrades || undo) {
             return upgrades ? Mutants.upgrades() : Mutants.undo();
@@ -120,7 +122,7 @@ final class SimulateOptions {
                 undo,
                 sites,
                 upgrades,
-                nodes,
+                healing,
                 false,
                 false);
     }
@@ -129,6 +131,6 @@ final class SimulateOptions {
         String changed = operations == RunOptions.DEFAULT.operations() ? "" : " --operations " + operations;
         return "testing/simulate --seed " + seed + changed + (watch ? " --watch" : "") + (backups ? " --backups" : "")
                 + (transactions ? " --transactions" : "") + (sites ? " --sites" : "") + (upgrades ? " --upgrades" : "")
-                + (undo ? " --undo" : "") + (nodes ? " --nodes" : "");
+                + (undo ? " --undo" : "") + (healing ? " --healing" : "");
     }
 }

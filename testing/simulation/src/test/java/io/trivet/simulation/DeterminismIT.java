@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.simulation.cluster.Simulation;
+import io.trivet.simulation.node.Simulation;
 import io.trivet.simulation.run.RunCounters;
 import io.trivet.simulation.run.RunOptions;
 import java.io.PrintWriter;
@@ -70,7 +70,7 @@ final class DeterminismIT {
 
     /** Identity hash codes and the iteration order of {@code Set.of} differ between JVMs. */
     @ParameterizedTest
-    @ValueSource(strings = {"--seed 42 --all", "--nodes --digest --seeds 10"})
+    @ValueSource(strings = {"--seed 42 --all", "--healing --digest --seeds 10"})
     void anotherProcessMakesTheSameRun(String arguments) throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String[] options = arguments.split(" ");

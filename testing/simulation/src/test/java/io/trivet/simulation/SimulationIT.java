@@ -3,7 +3,7 @@ package io.trivet.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.simulation.cluster.Simulation;
+import io.trivet.simulation.node.Simulation;
 import io.trivet.simulation.run.RunCounters;
 import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.RunResult;

@@ -55,8 +55,8 @@ public final class Mutants {
         return UpgradeMutants.ALL;
     }
 
-    /** Returns the mutants that only runs with real nodes can catch. */
-    public static List<Mutant> nodes() {
+    /** Returns the mutants that only runs with the real time limits can catch. */
+    public static List<Mutant> healing() {
         return NodeMutants.ALL;
     }
 
@@ -67,7 +67,7 @@ public final class Mutants {
     }
 
     public static Stream<Mutant> all() {
-        return Stream.of(protocol(), watch(), backup(), transactions(), undo(), sites(), upgrades(), nodes())
+        return Stream.of(protocol(), watch(), backup(), transactions(), undo(), sites(), upgrades(), healing())
                 .flatMap(List::stream);
     }
 }

@@ -3,6 +3,7 @@ package io.trivet.simulation.mutant;
 import static io.trivet.simulation.mutant.SourcePatch.in;
 
 import io.trivet.simulation.scenario.Scenario;
+import io.vertx.core.Future;
 import java.util.List;
 
 /** Bugs in how replicas promise, store, join and leave. */
@@ -65,10 +66,7 @@ final class ReplicaMutants {
             Mutant.of("a leader repairs a removed replica", in("Proposer").remove("|| !config.isReplica(worker)")),
             Mutant.of(
                     "R2: a restored database is not checked",
-                    6_000,
-                    in("SimWorkerProcess")
-                            .replace("map.get().workers().size() < 2", "true")
-                            .insertAfter("found).isPresent()", "&& false")),
+                    in("RestoredDatabaseCheck").replace("mismatch.isPresent()", "false")),
             Mutant.of("R3: a lane reconnects without fencing", storeWith("UNFENCED")),
             Mutant.of("a replaced process can still commit", storeWith("COMMITS_UNFENCED")),
             Mutant.of("a repair overwrites a newer row", storeWith("OVERWRITES")),

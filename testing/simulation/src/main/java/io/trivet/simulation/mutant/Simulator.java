@@ -1,7 +1,8 @@
 package io.trivet.simulation.mutant;
 
-import io.trivet.simulation.cluster.Simulation;
-import io.trivet.simulation.node.NodeSimulation;
+import io.trivet.simulation.model.UpgradeSimulation;
+import io.trivet.simulation.node.HealingSimulation;
+import io.trivet.simulation.node.Simulation;
 import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.RunResult;
 import io.trivet.simulation.scenario.Scenario;
@@ -19,8 +20,11 @@ public interface Simulator {
     final class Direct implements Simulator {
         @Override
         public RunResult run(long seed, RunOptions options) {
-            if (options.nodes()) {
-                return NodeSimulation.run(seed, options);
+            if (options.healing()) {
+                return HealingSimulation.run(seed, options);
+            }
+            if (options.upgrades()) {
+                return UpgradeSimulation.run(seed, options);
             }
             return options.sites() ? SiteSimulation.run(seed, options) : Simulation.run(seed, options);
         }

@@ -1,5 +1,6 @@
 package io.trivet.simulation.node;
 
+import io.trivet.core.consensus.replica.InMemoryRows;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
@@ -11,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Finds what a cluster of real nodes has not healed yet. It only looks, and never helps. */
@@ -46,6 +47,7 @@ record HealingCheck(NodeCluster cluster) {
                 .mapToObj(partition -> problemWith(map, partition).map(problem -> "p" + partition + " " + problem))
                 .flatMap(Optional::stream)
                 .findFirst()
+                .or(this::differingReplicas)
                 .or(() -> cluster.invariants().anyIntent().map(intent -> "an intent remains: " + intent));
     }
 
@@ -72,14 +74,9 @@ record HealingCheck(NodeCluster cluster) {
 
     private Optional<String> problemWith(ClusterMap map, int partition) {
         PartitionConfig config = map.config(partition);
-        Map<Boolean, List<List<Row.Entry>>> rowsByVote = cluster.workers().stream()
-                .collect(Collectors.partitioningBy(
-                        worker -> config.isReplica(worker.number().orElseThrow()),
-                        Collectors.mapping(
-                                worker -> worker.database().orElseThrow().rows().entries(partition),
-                                Collectors.toList())));
         List<WorkerInfo> active = activeWorkers(map);
-        if (config.isJoint() || rowsByVote.get(true).size() < Math.min(map.replicationFactor(), active.size())) {
+        long voters = config.voters().stream().filter(number -> cluster.worker(number).isPresent()).count();
+        if (config.isJoint() || voters < Math.min(map.replicationFactor(), active.size())) {
             return Optional.of("is moving or under-replicated");
         }
         if (partition == ClusterMap.MAP_PARTITION) {
@@ -89,11 +86,37 @@ record HealingCheck(NodeCluster cluster) {
             return Optional.of("stays on a drained worker, or in too few zones");
         }
         OptionalInt preferred = OptionalInt.of(map.assignment(partition).preferredLeader());
-        if (!cluster.nodes().get(0).process().node().view().leader(partition).equals(preferred)) {
-            return Optional.of("is not led by its preferred leader");
+        // A worker avoids leading for up to a day after it has found damage.
+        boolean isLedWell = cluster.counters().damagedRows > 0
+                || cluster.nodes().get(0).process().node().view().leader(partition).equals(preferred);
+        return isLedWell ? Optional.empty() : Optional.of("is not led by its preferred leader");
+    }
+
+    /** Reads cannot show such a difference, because they are correct as long as a quorum is. */
+    Optional<String> differingReplicas() {
+        return IntStream.range(0, cluster.profile().shape().partitions())
+                .mapToObj(partition -> differingReplicas(partition).map(rows -> "p" + partition + " " + rows))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    /** This includes the second half of invariant 8: a removed replica has dropped its rows. */
+    private Optional<String> differingReplicas(int partition) {
+        PartitionConfig config = cluster.map().config(partition);
+        Map<Integer, List<Row.Entry>> rowsByVoter = new TreeMap<>();
+        for (SimNode worker : cluster.workers()) {
+            InMemoryRows stored = worker.database().orElseThrow().rows();
+            List<Row.Entry> rows = stored.entries(partition).stream()
+                    .filter(entry -> !stored.isUnreadable(partition, entry.key()))
+                    .toList();
+            if (worker.number().filter(config.voters()::contains).isPresent()) {
+                rowsByVoter.put(worker.number().get(), rows);
+            } else if (worker.number().filter(config::isReplica).isEmpty() && !rows.isEmpty()) {
+                return Optional.of("has the config " + config + ", but " + worker + " still stores " + rows);
+            }
         }
-        boolean converged = Set.copyOf(rowsByVote.get(true)).size() == 1
-                && rowsByVote.get(false).stream().allMatch(List::isEmpty);
-        return converged ? Optional.empty() : Optional.of("has replicas that differ: " + rowsByVote);
+        return Set.copyOf(rowsByVoter.values()).size() == 1
+                ? Optional.empty()
+                : Optional.of("has replicas that differ: " + rowsByVoter);
     }
 }

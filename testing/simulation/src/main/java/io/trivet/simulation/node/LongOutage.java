@@ -34,12 +34,9 @@ final class LongOutage {
 
     LongOutage(NodeCluster cluster) {
         this.cluster = cluster;
-        this.map = cluster.invariants().newestMap().orElseThrow();
+        this.map = cluster.map();
         this.number = map.assignment(PARTITION).preferredLeader();
-        this.victim = cluster.workers().stream()
-                .filter(worker -> worker.number().orElseThrow() == number)
-                .findFirst()
-                .orElseThrow();
+        this.victim = cluster.worker(number).orElseThrow();
         this.healthy = cluster.workers().stream()
                 .filter(worker -> worker != victim)
                 .findFirst()
@@ -93,7 +90,7 @@ final class LongOutage {
 
     /** A replica that was replaced and has moved back is exempt. Its verification compares digests, which is cheap. */
     private boolean victimHasManyUnsettledRows() {
-        if (!cluster.invariants().newestMap().orElseThrow().config(PARTITION).equals(map.config(PARTITION))) {
+        if (!cluster.map().config(PARTITION).equals(map.config(PARTITION))) {
             return false;
         }
         return victim.database()

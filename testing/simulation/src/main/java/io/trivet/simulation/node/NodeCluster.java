@@ -1,70 +1,48 @@
 package io.trivet.simulation.node;
 
-import io.trivet.controller.ControllerVerticle;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.fixture.VirtualTime;
-import io.trivet.settings.Configuration;
-import io.trivet.settings.SettingGroup;
 import io.trivet.simulation.run.RunCounters;
+import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.RunProfile;
 import io.trivet.simulation.run.RunTrace;
 import io.trivet.simulation.run.SeededRandom;
 import io.trivet.simulation.workload.TestedCluster;
 import io.trivet.simulation.world.SimDatabase;
-import io.trivet.worker.WorkerVerticle;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-/** Holds the real nodes of one run. They read the real settings, and keep the default time limits. */
+/** Holds the real nodes of one run. */
 final class NodeCluster extends TestedCluster {
-    private static final List<SettingGroup> GROUPS = Stream.concat(
-                    WorkerVerticle.settings().stream(), ControllerVerticle.settings().stream())
-            .distinct()
-            .toList();
-
     private final SeededRandom random;
     private final SimBus bus;
-    private final JsonObject settings;
-    private final boolean hasZones;
+    private final NodeSettings settings;
+    private final SimDisks disks = new SimDisks(this);
     private final List<SimNode> nodes = new ArrayList<>();
     private Optional<SimNode> avoided = Optional.empty();
     private Consumer<SimNode> onNewMap = first -> {};
     private int nextIndex;
+    private long clockError;
     private boolean hasMapQuorum = true;
 
-    NodeCluster(VirtualTime time, SeededRandom random, RunProfile profile, boolean traced) {
-        super(time, profile, new RunTrace(time, traced), new RunCounters(), random.oneIn(2));
+    NodeCluster(VirtualTime time, SeededRandom random, RunProfile profile, RunOptions options) {
+        super(time, profile, new RunTrace(time, options.traced()), new RunCounters(), options.transactions());
         this.random = random;
         this.bus = new SimBus(this, random.fork());
-        this.hasZones = random.oneIn(3);
-        this.settings = new JsonObject()
-                .put("MAP_VOTERS", "w0,w1,w2")
-                .put("PARTITIONS", profile.shape().partitions())
-                .put("STORAGE_THREADS", profile.shape().lanes())
-                .put("WORKER_CACHE_SIZE", "16KiB")
-                .put("REPLACE_AFTER", random.pick(List.of("5s", "5m")))
-                .put("PURGE_AFTER", random.pick(List.of("1s", "10m")));
-        if (hasZones && random.oneIn(2)) {
-            settings.put("LEADER_ZONES", "zone1,zone0");
-        }
-    }
-
-    Configuration configure(String name, int index) {
-        JsonObject own = settings.copy().put("NAME", name).put("ZONE", hasZones ? "zone" + index % 3 : "default");
-        return Configuration.read(own, Map.of(), GROUPS);
+        this.settings = new NodeSettings(profile, random);
     }
 
     void start() {
-        trace().add(() -> profile().shape() + " " + settings + (hasZones ? " in zones" : ""));
-        int workers = profile().shape().workers();
-        IntStream.range(0, workers + profile().shape().controllers()).forEach(index -> addNode(index < workers));
+        trace().add(() -> profile() + " " + settings);
+        RunProfile.Shape shape = profile().shape();
+        int controllers = shape.gateways() > 0 ? 2 : shape.controllers();
+        IntStream.range(0, shape.workers() + controllers).forEach(index -> addNode(index < shape.workers()));
     }
 
     void addNode(boolean isWorker) {
@@ -82,7 +60,7 @@ final class NodeCluster extends TestedCluster {
                 > invariants().newestMap().map(ClusterMap::version).orElse(0L);
         invariants().onMapChosen(map);
         if (isNew) {
-            counters().maps++;
+            countMap(map);
             nodes.forEach(node -> node.refillIfUndetectable(map));
             onNewMap.accept(at);
         }
@@ -100,17 +78,62 @@ final class NodeCluster extends TestedCluster {
                 .map(WorkerInfo::number);
     }
 
+    Optional<SimNode> worker(int number) {
+        return workers().stream()
+                .filter(worker -> worker.number().equals(Optional.of(number)))
+                .findFirst();
+    }
+
+    ClusterMap map() {
+        return invariants().newestMap().orElseThrow();
+    }
+
+    /** Returns empty if the key was purged or never written. */
+    Optional<Row> newestChosenRow(Bytes key) {
+        return invariants().newestChosenRow(map().partitionOf(key.array()), key);
+    }
+
+    /** Sets the clocks of all machines this far ahead of the right time. */
+    void setClockError(long millis) {
+        trace().add(() -> "all clocks are " + millis + " ms ahead");
+        nodes.forEach(node -> node.clock().jump(millis - clockError));
+        clockError = millis;
+    }
+
+    long clockError() {
+        return clockError;
+    }
+
     /** Keeps the clients away from this node. They use all others, whether these are ready or not. */
     void avoid(SimNode node) {
         avoided = Optional.of(node);
     }
 
+    /** Some clients pause and restart their gateways very often. Workers would then hardly ever serve. */
     @Override
     public List<SimNode> gateways() {
+        if (profile().shape().gateways() > 0) {
+            return nodes.stream().filter(node -> node.database().isEmpty()).toList();
+        }
         List<SimNode> usable = nodes.stream()
                 .filter(node -> avoided.map(faulty -> faulty != node).orElseGet(node.process()::isReady))
                 .toList();
         return usable.isEmpty() || isHealed() ? nodes : usable;
+    }
+
+    @Override
+    public SimNode pickGateway(SeededRandom random) {
+        return random.pick(gateways());
+    }
+
+    boolean areGatewaysReady() {
+        return gateways().stream().allMatch(node -> node.process().isReady());
+    }
+
+    @Override
+    public void heal() {
+        super.heal();
+        bus.heal();
     }
 
     /** The survivors of a recovery enter an epoch that no chosen map names yet. */
@@ -136,6 +159,14 @@ final class NodeCluster extends TestedCluster {
 
     List<SimNode> workers() {
         return nodes.stream().filter(node -> node.database().isPresent()).toList();
+    }
+
+    NodeSettings settings() {
+        return settings;
+    }
+
+    SimDisks disks() {
+        return disks;
     }
 
     SimBus bus() {

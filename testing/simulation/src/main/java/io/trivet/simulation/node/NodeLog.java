@@ -5,7 +5,9 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
+import io.trivet.core.consensus.protocol.KeyInDoubtException;
 import io.trivet.simulation.run.RunResult;
+import io.trivet.simulation.workload.CheckingListener;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
@@ -36,12 +38,17 @@ final class NodeLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
     protected void append(ILoggingEvent event) {
         Optional.ofNullable(RUNNING.get()).ifPresent(cluster -> {
             cluster.trace().add(() -> describe(cluster, event));
-            if (event.getLevel() == Level.ERROR) {
+            if (event.getLevel() == Level.ERROR && !isDoubt(event)) {
                 cluster.invariants()
                         .report(describe(cluster, event) + " "
                                 + ThrowableProxyUtil.asString(event.getThrowableProxy()));
             }
         });
+    }
+
+    /** {@link CheckingListener} checks that damage explains each doubt. */
+    private static boolean isDoubt(ILoggingEvent event) {
+        return event.getLoggerName().equals(KeyInDoubtException.class.getName());
     }
 
     private static String describe(NodeCluster cluster, ILoggingEvent event) {

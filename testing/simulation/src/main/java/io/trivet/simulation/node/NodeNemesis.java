@@ -1,54 +1,34 @@
 package io.trivet.simulation.node;
 
 import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.DiskLevel;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.fixture.SimScheduler;
+import io.trivet.simulation.run.RunProfile;
 import io.trivet.simulation.run.SeededRandom;
 import io.trivet.simulation.world.SimDatabase;
 import io.trivet.simulation.world.SimNodeRow;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Injects faults into real nodes, and sends an operator's commands. Each fault ends by itself. */
+/** Injects faults into the nodes, and sends an operator's commands. */
 final class NodeNemesis {
-    enum Fault {
-        PAUSE,
-        STUTTER,
-        KILL,
-        LEAVE,
-        STOP,
-        STALL_DATABASE,
-        RESTART_DATABASE,
-        BREAK_CONNECTIONS,
-        CUT,
-        ISOLATE,
-        LOSE_DISK,
-        FILL_DISK,
-        POWER_LOSS,
-        ADD_WORKER,
-        DRAIN,
-        UNDRAIN,
-        REBALANCE
-    }
-
-    /** With one of these at a time, no request to another node may fail. */
-    static final List<Fault> HARMLESS_ALONE =
-            List.copyOf(EnumSet.complementOf(EnumSet.of(Fault.POWER_LOSS, Fault.ADD_WORKER)));
-
-    private static final List<Fault> ALL = List.of(Fault.values());
     private static final int MAX_WORKERS = 6;
 
     private final NodeCluster cluster;
     private final SeededRandom random;
+    private final RunProfile.Kind kind;
     private final Map<SimNode, SimDatabase.Snapshot> backups = new HashMap<>();
     private long quietAt;
 
     NodeNemesis(NodeCluster cluster, SeededRandom random) {
         this.cluster = cluster;
         this.random = random;
+        this.kind = cluster.profile().kind();
     }
 
     /** Call this in a healthy cluster. From then on, one worker may lose its disk, which every quorum survives. */
@@ -60,22 +40,78 @@ final class NodeNemesis {
 
     /** Injects overlapping faults until the cluster is healed. Many hit while a new map spreads. */
     void start() {
+        RunProfile.Faults faults = cluster.profile().faults();
         cluster.onNewMap(first -> {
-            if (random.oneIn(3)) {
-                SimNode victim = random.oneIn(2) ? first : random.pick(cluster.nodes());
-                cluster.time()
-                        .schedule(random.below(random.oneIn(2) ? 12 : 1_000), () -> inject(random.pick(ALL), victim));
+            if (random.oneIn(cluster.profile().hasRealLimits() ? 3 : 12)) {
+                SimNode victim = random.oneIn(2) ? first : pickVictim();
+                cluster.time().schedule(random.below(random.oneIn(2) ? 12 : 1_000), () -> injectAny(victim));
             }
         });
-        injectPeriodically();
+        repeat((cluster.profile().hasRealLimits() ? 1 : 2) * faults.faultIntervalMillis(), () -> injectAny(pickVictim()));
+        if (faults.forcedElections()) {
+            repeat(kind == RunProfile.Kind.FAILOVERS ? 60 : 250, () -> inject(Fault.ELECTION, pickVictim()));
+        }
+        if (faults.changeIntervalMillis() > 0 && cluster.profile().hasRealControllers()) {
+            repeat(faults.changeIntervalMillis(), this::changeReplicas);
+        }
+        if (kind == RunProfile.Kind.REJOIN) {
+            repeat(3_000, this::stopWorkerForLong);
+        }
     }
 
-    private void injectPeriodically() {
-        inject(random.pick(ALL), random.pick(cluster.nodes()));
-        cluster.time()
-                .schedule(
-                        random.between(1, 2 * cluster.profile().faults().faultIntervalMillis()),
-                        this::injectPeriodically);
+    /** Each worker has its own view of the levels, because heartbeats can be late. */
+    void keepFillingDisks() {
+        repeat(30, () -> inject(Fault.FILL_DISK, pickVictim()));
+    }
+
+    private void repeat(int meanMillis, Runnable fault) {
+        cluster.time().schedule(random.between(1, 2 * meanMillis), () -> {
+            if (!cluster.isHealed()) {
+                fault.run();
+                repeat(meanMillis, fault);
+            }
+        });
+    }
+
+    private SimNode pickVictim() {
+        boolean mayBeController = switch (kind) {
+            case HEALING, GENERAL, CONTROLLER_FAULTS -> true;
+            default -> false;
+        };
+        return random.pick(mayBeController ? cluster.nodes() : cluster.workers());
+    }
+
+    private void injectAny(SimNode node) {
+        inject(Fault.draw(kind, random), node);
+    }
+
+    /** The worker is replaced meanwhile, and tombstones are purged. */
+    private void stopWorkerForLong() {
+        if (cluster.workers().stream().allMatch(worker -> worker.time().isAlive())) {
+            pickVictim().kill(random.between(600, 4_000));
+        }
+    }
+
+    /** Drains a replica, which may be joining, and ends earlier drains. So changes start, turn and are aborted. */
+    private void changeReplicas() {
+        cluster.invariants().newestMap().ifPresent(map -> {
+            WorkerSet replicas = map.config(random.between(ClusterMap.MAP_PARTITION, map.partitions().size() - 1)).replicas();
+            SimNodeProcess gateway = cluster.pickGateway(random).process();
+            map.workers().stream()
+                    .filter(worker -> worker.state() == WorkerInfo.State.DRAINING && !random.oneIn(4))
+                    .forEach(worker -> gateway.send(new AdminCommand.Undrain(worker.number())));
+            gateway.send(new AdminCommand.Drain(replicas.get(random.below(replicas.size()))));
+        });
+    }
+
+    /** Ends pauses and stalls at once. New connections to the databases no longer stall. */
+    void stop() {
+        cluster.heal();
+        for (SimNode node : cluster.nodes()) {
+            node.time().resume();
+            node.database().ifPresent(SimDatabase::heal);
+            node.process().breakConnections();
+        }
     }
 
     boolean isQuiet() {
@@ -86,7 +122,8 @@ final class NodeNemesis {
         if (cluster.isHealed() || !node.time().isAlive()) {
             return;
         }
-        int millis = random.oneIn(4) ? random.between(3_000, 20_000) : random.between(50, 3_000);
+        int millis = drawMillis();
+        int partition = random.below(cluster.profile().shape().partitions());
         quietAt = Math.max(quietAt, cluster.time().now() + millis + 3_000);
         cluster.trace().add(() -> "fault: " + fault + " at " + node + " for " + millis + " ms");
         switch (fault) {
@@ -98,16 +135,37 @@ final class NodeNemesis {
             case STALL_DATABASE -> node.database().ifPresent(database -> database.stall(millis));
             case RESTART_DATABASE -> node.database().ifPresent(database -> database.restart(millis));
             case BREAK_CONNECTIONS -> node.process().breakConnections();
+            case FAIL_COMMIT -> node.process().failNextCommit();
             case CUT -> cut(node, List.of(random.pick(cluster.nodes())), millis);
             case ISOLATE -> cut(node, cluster.nodes(), millis);
             case LOSE_DISK -> loseDisk(node, millis);
-            case FILL_DISK -> node.process().fillDisk(random.pick(List.of(DiskLevel.values())), millis);
+            case FILL_DISK -> fillDisk(node, millis);
             case POWER_LOSS -> cluster.nodes().forEach(each -> each.kill(random.below(millis)));
             case ADD_WORKER -> addWorker();
             case DRAIN -> node.number().map(AdminCommand.Drain::new).ifPresent(node.process()::send);
             case UNDRAIN -> node.number().map(AdminCommand.Undrain::new).ifPresent(node.process()::send);
             case REBALANCE -> node.process().send(new AdminCommand.Rebalance());
+            case SECOND_PROCESS -> startSecondProcess(node, millis);
+            case ELECTION -> node.process().lead(partition);
+            case HANDOVER -> node.process().handOver(partition, random.pick(cluster.workers()));
         }
+    }
+
+    private int drawMillis() {
+        if (cluster.profile().hasRealLimits()) {
+            return random.oneIn(4) ? random.between(3_000, 20_000) : random.between(50, 3_000);
+        }
+        return random.oneIn(5) ? random.between(200, 1_500) : random.between(10, 250);
+    }
+
+    private void fillDisk(SimNode node, int millis) {
+        cluster.versions().expectExhaustedDisks();
+        node.process().fillDisk(random.pick(List.of(DiskLevel.values())), millis);
+    }
+
+    private void startSecondProcess(SimNode node, int pauseMillis) {
+        node.time().pause(cluster.time().now() + pauseMillis);
+        cluster.time().schedule(random.below(100), node::startSecondProcess);
     }
 
     /** The process runs only for a moment of each period. */
@@ -132,7 +190,11 @@ final class NodeNemesis {
         }
     }
 
+    /** Damage and a lost worker together can leave a key in doubt until an operator decides. */
     private void loseDisk(SimNode node, int millis) {
+        if (!cluster.invariants().damage().isAllRepaired()) {
+            return;
+        }
         Optional.ofNullable(backups.get(node)).ifPresent(backup -> {
             backups.clear();
             if (cluster.workers().size() > 3 && random.oneIn(3)) {

@@ -4,6 +4,7 @@ import io.trivet.fixture.SimScheduler;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.simulation.run.SeededRandom;
 import io.trivet.simulation.workload.TestedCluster;
+import io.trivet.simulation.world.SimNetwork;
 import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.message.SessionId;
 import io.trivet.transport.rpc.ClusterNetwork;
@@ -17,13 +18,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 
-/** Models the event bus: each direction between two machines keeps its messages in order, and can be cut. */
+/**
+ * Models the event bus. Each direction between two machines can be cut. With the real time limits, it keeps its messages
+ * in order. The other runs also lose, delay and reorder requests and responses, as broken connections and relays can.
+ */
 final class SimBus {
     /** TCP delivers the messages of a short cut late. A longer cut closes the connection, which loses them. */
     private static final long MAX_HELD_MILLIS = 2_000;
 
     private final TestedCluster cluster;
     private final SeededRandom random;
+    private final SimNetwork network;
     private final Map<String, Port> ports = new TreeMap<>();
     private final Map<List<Integer>, Link> links = new HashMap<>();
 
@@ -35,6 +40,11 @@ final class SimBus {
     SimBus(TestedCluster cluster, SeededRandom random) {
         this.cluster = cluster;
         this.random = random;
+        this.network = new SimNetwork(cluster.time(), random.fork(), cluster.profile().network());
+    }
+
+    void heal() {
+        network.heal();
     }
 
     void cut(int from, int to, long millis) {
@@ -76,7 +86,7 @@ final class SimBus {
 
         @Override
         public Future<Void> start(Listener listener) {
-            return time.delay(random.between(300, 3_000)).andThen(waited -> {
+            return time.delay(cluster.profile().hasRealLimits() ? random.between(300, 3_000) : random.below(20)).andThen(waited -> {
                 joined = Optional.of(listener);
                 ports.put(prefix, this);
             });
@@ -110,7 +120,9 @@ final class SimBus {
 
         @Override
         public boolean send(String address, Buffer body) {
+            // With short limits, a relay would end each cut before the protocol notices it.
             Optional.ofNullable(ports.get(EventBusAddresses.sessionPrefixOf(address)))
+                    .filter(to -> cluster.profile().hasRealLimits() || !address.endsWith(EventBusAddresses.RELAY_ENDPOINT))
                     .ifPresent(to -> deliver(to, address, body));
             return isJoined();
         }
@@ -123,14 +135,26 @@ final class SimBus {
         private void deliver(Port to, String address, Buffer body) {
             byte[] bytes = body.getBytes();
             cluster.digest().addMessage(machine, to.machine, bytes);
-            transmit(to, () -> to.handlers.get(address).handle(Buffer.buffer(bytes)));
+            Runnable arrive = () -> to.handlers.get(address).handle(Buffer.buffer(bytes));
+            if (cluster.profile().hasRealLimits() || !carriesRequests(to, address)) {
+                transmit(to, arrive);
+            } else if (isJoined() && link(machine, to.machine).cutUntil <= cluster.time().now()) {
+                network.sendAtMostOnce(machine, to.machine, () -> to.time.deliver(arrive));
+            }
+        }
+
+        /** Lost heartbeats and pings would make the nodes probe each other, which would take most of a run's time. */
+        private boolean carriesRequests(Port to, String address) {
+            boolean hasLanes = to.handlers.containsKey(to.prefix + EventBusAddresses.laneEndpoint(0));
+            return hasLanes ? address.contains("lane") : address.endsWith(EventBusAddresses.MAIN_ENDPOINT);
         }
 
         private void transmit(Port to, Runnable arrive) {
             Link link = link(machine, to.machine);
             long now = cluster.time().now();
             if (isJoined() && link.cutUntil - now <= MAX_HELD_MILLIS) {
-                int latency = random.between(1, cluster.profile().network().maxLatencyMillis());
+                int slowdown = cluster.isHealed() ? 1 : cluster.profile().slowdown();
+                int latency = slowdown * random.between(1, cluster.profile().network().maxLatencyMillis());
                 link.lastArrival = Math.max(link.lastArrival, Math.max(link.cutUntil, now) + latency);
                 to.time.schedule(link.lastArrival - now, arrive);
             }

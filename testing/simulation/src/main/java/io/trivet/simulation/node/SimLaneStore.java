@@ -27,8 +27,8 @@ final class SimLaneStore extends SimStore implements LaneStore {
     private final AtomicLong commits;
 
     /** @param commits counts the confirmed commits of this lane, over all its connections */
-    SimLaneStore(SimDatabase database, int lane, SimScheduler time, SimLatency latency, int lanes, AtomicLong commits) {
-        super(database, lane, time, latency, SimStoreOptions.defaults(lanes));
+    SimLaneStore(SimDatabase database, int lane, SimScheduler time, SimLatency latency, SimStoreOptions options, AtomicLong commits) {
+        super(database, lane, time, latency, options);
         this.commits = commits;
     }
 

@@ -6,6 +6,7 @@ import io.trivet.core.routing.Gateway;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.fixture.SimScheduler;
+import io.trivet.fixture.SimWallClock;
 import io.trivet.settings.Configuration;
 import io.trivet.simulation.run.SeededRandom;
 import io.trivet.simulation.workload.CheckingListener;
@@ -24,9 +25,11 @@ final class SimNode implements ClientGateway {
     private final int index;
     private final String name;
     private final Configuration configuration;
+    private final SimWallClock clock;
     private Optional<SimDatabase> database = Optional.empty();
     private SimNodeProcess process;
     private boolean restored;
+    private boolean hadTwoProcesses;
 
     /** The identities of the workers that existed at the restore. Only they remember the lost commits. */
     private List<UUID> witnesses = List.of();
@@ -36,7 +39,8 @@ final class SimNode implements ClientGateway {
         this.random = random;
         this.index = index;
         this.name = (isWorker ? "w" : "c") + index;
-        this.configuration = cluster.configure(name, index);
+        this.configuration = cluster.settings().configure(name, index);
+        this.clock = new SimWallClock(cluster.clockError() + random.below(20), 0);
         if (isWorker) {
             replaceDisk();
         }
@@ -46,6 +50,19 @@ final class SimNode implements ClientGateway {
     private void start() {
         cluster.trace().add(() -> name + " starts");
         process = new SimNodeProcess(cluster, this, random.fork());
+    }
+
+    /** The first process keeps running until it notices that it was replaced. */
+    void startSecondProcess() {
+        if (time().isAlive() && database.isPresent() && !locksDatabase()) {
+            hadTwoProcesses = true;
+            start();
+        }
+    }
+
+    /** Some workers have {@code DATA_DIR}. They never have two processes, and confirm from memory (F11). */
+    boolean locksDatabase() {
+        return index % 3 == 2;
     }
 
     /** A supervisor starts the node again after this time. */
@@ -58,16 +75,20 @@ final class SimNode implements ClientGateway {
 
     @Override
     public void restart() {
-        kill(RESTART_MILLIS);
+        kill(cluster.profile().hasRealLimits() ? RESTART_MILLIS : 0);
     }
 
-    /** Only a restored database is a reason to exit. The operator then refills the worker, as the message says. */
-    void onExit(int code, String reason) {
+    /** Only a second process or a restored database is a reason to exit. The operator refills a restored worker. */
+    void onExit(SimNodeProcess exiting, int code, String reason) {
         cluster.trace().add(() -> name + " exits: " + reason);
+        if (exiting != process) {
+            exiting.kill();
+            return;
+        }
         restart();
         if (restored) {
             replaceDisk();
-        } else {
+        } else if (!hadTwoProcesses) {
             cluster.invariants().report(name + " has exited with code " + code + ": " + reason);
         }
     }
@@ -112,7 +133,7 @@ final class SimNode implements ClientGateway {
         return 2 * newWorkers >= asked.size();
     }
 
-    private UUID identity() {
+    UUID identity() {
         return database.orElseThrow().node().identity;
     }
 
@@ -123,6 +144,10 @@ final class SimNode implements ClientGateway {
      */
     private void onCommit(SimDatabase target, ReplicaStorage.Write write, ReplicaStorage.CommitResult result) {
         cluster.trace().add(() -> name + " commits " + CheckingListener.describeCommit(write, result));
+        if (write.clearRows()) {
+            cluster.counters().wipes++;
+        }
+        cluster.numberOf(target).ifPresent(number -> cluster.disks().onCommit(number, write, result));
         int savedEpoch = target.node().map.map(map -> map.mapVoters().epoch()).orElse(0);
         if (restored) {
             cluster.invariants().report("invariant 14: " + name + " serves from a restored database");
@@ -149,6 +174,14 @@ final class SimNode implements ClientGateway {
         return index;
     }
 
+    boolean isRestored() {
+        return restored;
+    }
+
+    SimWallClock clock() {
+        return clock;
+    }
+
     Configuration configuration() {
         return configuration;
     }
@@ -173,7 +206,7 @@ final class SimNode implements ClientGateway {
 
     @Override
     public ListingTransport listingTransport() {
-        return process.listingTransport();
+        return process.leaders();
     }
 
     @Override

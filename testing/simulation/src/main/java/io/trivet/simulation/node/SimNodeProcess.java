@@ -3,22 +3,22 @@ package io.trivet.simulation.node;
 import io.trivet.controller.ControllerSettings;
 import io.trivet.controller.role.Controller;
 import io.trivet.controller.role.SeparateController;
-import io.trivet.core.listing.ListingTransport;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.LeaderSearch;
 import io.trivet.core.topology.DiskLevel;
 import io.trivet.fixture.SimScheduler;
-import io.trivet.fixture.SimWallClock;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.membership.ClusterMembership;
+import io.trivet.membership.ProcessExit;
 import io.trivet.membership.VirtualLoop;
 import io.trivet.node.ClusterNode;
 import io.trivet.node.RpcAdminClient;
 import io.trivet.node.RpcLeaderClient;
 import io.trivet.scheduler.NodeLoop;
 import io.trivet.simulation.run.SeededRandom;
-import io.trivet.simulation.workload.CheckingListener;
+import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.message.RpcRequest;
 import io.trivet.worker.WorkerSettings;
 import io.trivet.worker.role.Worker;
 import io.trivet.worker.role.WorkerExit;
@@ -37,29 +37,31 @@ final class SimNodeProcess {
     private final Supplier<Future<Void>> leave;
     private final Consumer<DiskLevel> onDiskLevel;
     private final Gateway gateway;
+    private final RpcLeaderClient leaders;
+    private final SimWatchHub watches;
     private final Optional<SimWorkerMachine> storage;
     private final Optional<Controller> controller;
 
     SimNodeProcess(NodeCluster cluster, SimNode machine, SeededRandom random) {
-        this.time = new SimScheduler(cluster.time(), random.below(1_000_000), new SimWallClock(random.below(20), 0));
+        this.time = new SimScheduler(cluster.time(), random.below(1_000_000), machine.clock());
         this.port = cluster.bus().new Port(machine.index(), machine.toString(), time);
         NodeLoop main = new VirtualLoop(time, random.generator());
-        ClusterMembership membership = new ClusterMembership(machine.toString(), main, port, machine::onExit);
+        ProcessExit exit = (code, reason) -> machine.onExit(this, code, reason);
+        ClusterMembership membership = new ClusterMembership(machine.toString(), main, port, exit);
         ControllerSettings settings = ControllerSettings.read(machine.configuration());
-        int lanes = cluster.profile().shape().lanes();
         this.storage = machine.database()
                 .map(database ->
-                        new SimWorkerMachine(database, time, main, lanes, new CheckingListener(cluster, machine)));
+                        new SimWorkerMachine(cluster, machine, time, main));
         if (storage.isPresent()) {
-            Worker.Settings role = WorkerSettings.read(machine.configuration()).role();
-            Worker worker = new Worker(role, membership, storage.get(), new WorkerExit(machine::onExit));
+            Worker.Settings role = cluster.settings().ofWorker(WorkerSettings.read(machine.configuration()).role());
+            Worker worker = new Worker(role, membership, storage.get(), new WorkerExit(exit));
             this.node = worker.node();
             this.leave = worker::leave;
             this.onDiskLevel = worker::onDiskLevel;
             main.execute(() -> storage.get().start(worker));
         } else {
             SeparateController role =
-                    new SeparateController(settings.server().ofNode(ClusterNode.NO_LANES), membership);
+                    new SeparateController(cluster.settings().ofNode(settings.server().ofNode(ClusterNode.NO_LANES)), membership);
             this.node = role.node();
             this.leave = role::leave;
             this.onDiskLevel = level -> {};
@@ -69,7 +71,12 @@ final class SimNodeProcess {
         this.controller =
                 controls ? Optional.of(new Controller(settings.bootstrap(), settings.plan(), node)) : Optional.empty();
         controller.ifPresent(node::host);
+        if (!cluster.profile().hasRealControllers()) {
+            controller.ifPresent(Controller::withdraw);
+        }
         this.gateway = node.openGateway(main, node.endpoint());
+        this.leaders = new RpcLeaderClient(node.endpoint(), node.view(), membership.directory(), new LeaderSearch(gateway));
+        this.watches = new SimWatchHub(leaders, main);
         membership.maps().onNewer(map -> cluster.onMap(machine, map));
     }
 
@@ -86,6 +93,29 @@ final class SimNodeProcess {
 
     void breakConnections() {
         storage.ifPresent(SimWorkerMachine::breakConnections);
+    }
+
+    void failNextCommit() {
+        storage.ifPresent(SimWorkerMachine::failNextCommit);
+    }
+
+    /** Makes this worker start an election, even if the partition has a leader. */
+    void lead(int partition) {
+        time.deliver(() -> callLane(partition, new RpcRequest.TakeLeadership(partition)));
+    }
+
+    /** Does nothing unless this worker leads the partition. */
+    void handOver(int partition, SimNode successor) {
+        successor.number().ifPresent(number -> time.deliver(() -> callLane(partition, new RpcRequest.TransferLeadership(partition, number))
+                .onSuccess(resigned -> successor.process().lead(partition))));
+    }
+
+    private Future<?> callLane(int partition, RpcRequest<?> request) {
+        if (storage.isEmpty()) {
+            return Future.failedFuture("a controller has no lanes");
+        }
+        String lane = EventBusAddresses.laneEndpoint(EventBusAddresses.laneOf(partition, node.lanes()));
+        return node.endpoint().send(EventBusAddresses.local(lane), request, COMMAND_TIMEOUT_MILLIS);
     }
 
     /** Runs the task unless the node refuses to leave. */
@@ -106,13 +136,20 @@ final class SimNodeProcess {
         time.deliver(() -> admin.execute(command, COMMAND_TIMEOUT_MILLIS));
     }
 
-    ListingTransport listingTransport() {
-        return new RpcLeaderClient(
-                node.endpoint(), node.view(), node.membership().directory(), new LeaderSearch(gateway));
+    RpcLeaderClient leaders() {
+        return leaders;
+    }
+
+    SimWatchHub watches() {
+        return watches;
     }
 
     boolean isReady() {
         return time.isAlive() && node.membership().notReadyReason().isEmpty();
+    }
+
+    boolean hasMap() {
+        return node.membership().maps().newest().isPresent();
     }
 
     boolean leadsTheMap() {

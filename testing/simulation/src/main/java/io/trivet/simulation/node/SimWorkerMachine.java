@@ -7,10 +7,14 @@ import io.trivet.core.data.RestoredDatabaseCheck;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.membership.VirtualLoop;
 import io.trivet.scheduler.NodeLoop;
+import io.trivet.simulation.run.RunProfile;
+import io.trivet.simulation.workload.CheckingListener;
+import io.trivet.simulation.workload.TestedCluster;
 import io.trivet.simulation.world.SimDatabase;
 import io.trivet.simulation.world.SimLatency;
 import io.trivet.simulation.world.SimNodeRow;
 import io.trivet.simulation.world.SimStore;
+import io.trivet.simulation.world.SimStoreOptions;
 import io.trivet.worker.role.LaneLoop;
 import io.trivet.worker.role.Worker;
 import io.trivet.worker.role.WorkerMachine;
@@ -31,7 +35,9 @@ import java.util.stream.Stream;
 final class SimWorkerMachine implements WorkerMachine {
     private static final long OPEN_RETRY_MILLIS = 1_000;
 
+    private final TestedCluster cluster;
     private final SimDatabase database;
+    private final SimStoreOptions options;
     private final SimScheduler time;
     private final NodeLoop main;
     private final ConsensusListener checks;
@@ -39,12 +45,15 @@ final class SimWorkerMachine implements WorkerMachine {
     private final List<LaneLoop> lanes = new ArrayList<>();
     private final List<SimStore> stores = new ArrayList<>();
 
-    SimWorkerMachine(SimDatabase database, SimScheduler time, NodeLoop main, int lanes, ConsensusListener checks) {
-        this.database = database;
+    SimWorkerMachine(TestedCluster cluster, SimNode node, SimScheduler time, NodeLoop main) {
+        SimStoreOptions fenced = SimStoreOptions.defaults(cluster.profile().shape().lanes());
+        this.cluster = cluster;
+        this.options = node.locksDatabase() ? fenced.confirmingFromMemory() : fenced;
+        this.database = node.database().orElseThrow();
         this.time = time;
         this.main = main;
-        this.checks = checks;
-        this.laneCommits = Stream.generate(AtomicLong::new).limit(lanes).toList();
+        this.checks = new CheckingListener(cluster, node);
+        this.laneCommits = Stream.generate(AtomicLong::new).limit(options.lanes()).toList();
     }
 
     void start(Worker worker) {
@@ -52,7 +61,7 @@ final class SimWorkerMachine implements WorkerMachine {
         store.connect()
                 .compose(connected -> store.transaction(any -> recordStart()))
                 .onSuccess(found -> worker.start(new WorkerState(found, Optional::empty)))
-                .onFailure(cause -> time.schedule(OPEN_RETRY_MILLIS, () -> start(worker)));
+                .onFailure(cause -> time.schedule(cluster.profile().hasRealLimits() ? OPEN_RETRY_MILLIS : 20, () -> start(worker)));
     }
 
     private WorkerDatabase.StartState recordStart() {
@@ -65,9 +74,14 @@ final class SimWorkerMachine implements WorkerMachine {
     }
 
     private SimLaneStore newStore(int lane) {
-        SimLatency latency = new SimLatency(main.random(), 0);
-        SimLaneStore store = new SimLaneStore(database, lane, time, latency, laneCommits.size(), laneCommits.get(lane));
-        stores.removeIf(SimStore::isDead);
+        RunProfile profile = cluster.profile();
+        SimLatency latency = cluster.isHealed()
+                ? new SimLatency(main.random(), 0)
+                : new SimLatency(main.random(), profile.faults().stallChance(), profile.slowdown());
+        SimLaneStore store = new SimLaneStore(database, lane, time, latency, options, laneCommits.get(lane));
+        if (stores.removeIf(SimStore::isDead)) {
+            cluster.counters().lanesLost++;
+        }
         stores.add(store);
         return store;
     }
@@ -100,6 +114,10 @@ final class SimWorkerMachine implements WorkerMachine {
 
     Future<?> stopLanes() {
         return Future.join(lanes.stream().map(LaneLoop::stop).toList());
+    }
+
+    void failNextCommit() {
+        stores.forEach(SimStore::failNextCommit);
     }
 
     void breakConnections() {

@@ -1,2 +1,2 @@
-/** Runs the real workers and controllers, with the real time limits. */
+/** Runs the real workers and controllers, with faults, watches, backups and histories. */
 package io.trivet.simulation.node;

@@ -1,9 +1,5 @@
 package io.trivet.simulation.run;
 
-import io.trivet.core.consensus.protocol.OperationRequest;
-import io.trivet.core.consensus.protocol.OperationResponse;
-import io.trivet.core.consensus.protocol.ReplicaRequest;
-import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
@@ -11,14 +7,7 @@ import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.RowDigest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.watch.Change;
-import io.trivet.core.watch.ChangeBatch;
-import io.trivet.core.watch.ChangePoll;
 import io.trivet.fixture.VirtualTime;
-import io.trivet.transport.message.Format;
-import io.trivet.transport.message.OperationCodec;
-import io.trivet.transport.message.OutcomeCodec;
-import io.trivet.transport.message.ReplicaMessageCodec;
-import io.trivet.transport.message.WatchCodec;
 import java.util.function.Consumer;
 
 /**
@@ -27,14 +16,8 @@ import java.util.function.Consumer;
  */
 public final class RunDigest {
     private enum Event {
-        REPLICA_REQUEST,
-        REPLICA_RESPONSE,
-        OPERATION_REQUEST,
-        OPERATION_RESPONSE,
         COMMIT,
         CLIENT_RESULT,
-        WATCH_REQUEST,
-        WATCH_RESPONSE,
         WATCH_CHANGE,
         WATCH_CURSOR,
         END,
@@ -52,22 +35,6 @@ public final class RunDigest {
     /** Hashing is off by default, because encoding every message slows a run down. */
     public void enable() {
         enabled = true;
-    }
-
-    public void addReplicaRequest(int from, int to, ReplicaRequest<?> request) {
-        add(Event.REPLICA_REQUEST, from, to, out -> ReplicaMessageCodec.REQUEST.write(out, request));
-    }
-
-    public void addReplicaResponse(int from, int to, ReplicaResponse response) {
-        add(Event.REPLICA_RESPONSE, from, to, out -> ReplicaMessageCodec.RESPONSE.write(out, response));
-    }
-
-    public void addOperationRequest(int from, int to, OperationRequest request) {
-        add(Event.OPERATION_REQUEST, from, to, out -> OperationCodec.REQUEST.write(out, request));
-    }
-
-    public void addOperationResponse(int from, int to, OperationResponse response) {
-        add(Event.OPERATION_RESPONSE, from, to, out -> OutcomeCodec.RESPONSE.write(out, response));
     }
 
     public void addCommit(int worker, ReplicaStorage.Write write, ReplicaStorage.CommitResult committed) {
@@ -90,15 +57,6 @@ public final class RunDigest {
                 out.writeByte(failed.reason().ordinal());
             }
         });
-    }
-
-    public void addWatchRequest(int from, int to, ChangePoll request) {
-        Format<ChangePoll> format = request.isFiltered() ? WatchCodec.FILTERED_POLL : WatchCodec.POLL;
-        add(Event.WATCH_REQUEST, from, to, out -> format.write(out, request));
-    }
-
-    public void addWatchResponse(int from, int to, ChangeBatch response) {
-        add(Event.WATCH_RESPONSE, from, to, out -> WatchCodec.BATCH.write(out, response));
     }
 
     public void addWatchChange(int watcher, Change change) {

@@ -10,7 +10,7 @@ package io.trivet.simulation.run;
  * @param undo whether an operator turns on the histories of all keys
  * @param sites whether to run linked sites, which have their own clients
  * @param upgrades whether to upgrade the cluster and roll it back meanwhile
- * @param nodes whether to run the real workers and controllers instead of their models
+ * @param healing whether the nodes have the real time limits, and must heal completely by themselves
  */
 public record RunOptions(
         int operations,
@@ -20,35 +20,43 @@ public record RunOptions(
         boolean undo,
         boolean sites,
         boolean upgrades,
-        boolean nodes,
+        boolean healing,
         boolean traced,
         boolean digested) {
     public static final RunOptions DEFAULT =
             new RunOptions(200, false, false, false, false, false, false, false, false, false);
 
     public RunOptions withWatchers() {
-        return new RunOptions(operations, true, backedUp, transactions, undo, sites, upgrades, nodes, traced, digested);
+        return new RunOptions(operations, true, backedUp, transactions, undo, sites, upgrades, healing, traced, digested);
     }
 
     public RunOptions withBackups() {
-        return new RunOptions(operations, watched, true, transactions, undo, sites, upgrades, nodes, traced, digested);
+        return new RunOptions(operations, watched, true, transactions, undo, sites, upgrades, healing, traced, digested);
+    }
+
+    /** Every second run has transactions. Backups, histories and watches join in any combination. */
+    public RunOptions withRandomWorkloads(SeededRandom random) {
+        boolean transacts = random.oneIn(2);
+        boolean keepsVersions = transacts && random.oneIn(2);
+        return new RunOptions(
+                operations, random.oneIn(3), random.oneIn(3), transacts, keepsVersions, sites, upgrades, healing, traced, digested);
     }
 
     public RunOptions withSites() {
         return new RunOptions(
-                operations, watched, backedUp, transactions, undo, true, upgrades, nodes, traced, digested);
+                operations, watched, backedUp, transactions, undo, true, upgrades, healing, traced, digested);
     }
 
     public RunOptions withUpgrades() {
-        return new RunOptions(operations, watched, backedUp, transactions, undo, sites, true, nodes, traced, digested);
+        return new RunOptions(operations, watched, backedUp, transactions, undo, sites, true, healing, traced, digested);
     }
 
     public RunOptions withTrace() {
         return new RunOptions(
-                operations, watched, backedUp, transactions, undo, sites, upgrades, nodes, true, digested);
+                operations, watched, backedUp, transactions, undo, sites, upgrades, healing, true, digested);
     }
 
     public RunOptions withDigest() {
-        return new RunOptions(operations, watched, backedUp, transactions, undo, sites, upgrades, nodes, traced, true);
+        return new RunOptions(operations, watched, backedUp, transactions, undo, sites, upgrades, healing, traced, true);
     }
 }

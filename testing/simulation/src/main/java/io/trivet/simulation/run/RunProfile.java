@@ -27,8 +27,8 @@ public record RunProfile(
         CONTROLLER_FAULTS,
         /** Nothing is broken, but messages and commits take {@link #SLOWDOWN} times as long. */
         SLOW,
-        /** The real nodes run, with the real time limits. They have their own kinds of faults. */
-        NODES
+        /** The nodes have the real time limits, and faults last for seconds. */
+        HEALING
     }
 
     private static final int SLOWDOWN = 20;
@@ -86,7 +86,7 @@ public record RunProfile(
     }
 
     /** Some partitions have no keys, so no request elects their leaders. Without controllers, the workers run them. */
-    public static RunProfile ofNodes(SeededRandom random, int operations) {
+    public static RunProfile ofHealing(SeededRandom random, int operations) {
         Shape shape = new Shape(
                 random.between(3, 5),
                 3,
@@ -99,7 +99,7 @@ public record RunProfile(
                 new Load(operations, random.between(3, 5), random.between(100, 400), random.oneIn(4), random.below(4));
         Faults faults = new Faults(random.between(700, 3_000), 0, 0, false);
         return new RunProfile(
-                Kind.NODES, shape, new Network(0, 0, 0, random.between(1, 3)), faults, load, ConsensusSettings.DEFAULT);
+                Kind.HEALING, shape, new Network(0, 0, 0, random.between(1, 3)), faults, load, ConsensusSettings.DEFAULT);
     }
 
     private static Faults faults(Kind kind, SeededRandom random) {
@@ -177,7 +177,12 @@ public record RunProfile(
     }
 
     public boolean hasRealLimits() {
-        return isSlow() || kind == Kind.NODES;
+        return isSlow() || kind == Kind.HEALING;
+    }
+
+    /** In the other runs, a {@code RandomPlanner} changes the replicas. */
+    public boolean hasRealControllers() {
+        return hasRealLimits() || kind == Kind.CONTROLLER_FAULTS;
     }
 
     public int slowdown() {
@@ -186,7 +191,7 @@ public record RunProfile(
 
     /** Returns the timeout of a request that would otherwise have this one. */
     public int timeoutMillis(int usualMillis) {
-        if (kind == Kind.NODES) {
+        if (kind == Kind.HEALING) {
             return DEFAULT_TIMEOUT_MILLIS;
         }
         return isSlow() ? LONGEST_TIMEOUT_MILLIS : usualMillis;
@@ -217,8 +222,8 @@ public record RunProfile(
     }
 
     public GatewaySettings gateway() {
-        if (isSlow()) {
-            return GatewaySettings.DEFAULTS.withDefaultTimeout(LONGEST_TIMEOUT_MILLIS);
+        if (hasRealLimits()) {
+            return GatewaySettings.DEFAULTS.withDefaultTimeout(timeoutMillis(DEFAULT_TIMEOUT_MILLIS));
         }
         return new GatewaySettings(
                 700,

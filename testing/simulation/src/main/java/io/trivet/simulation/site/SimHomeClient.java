@@ -11,7 +11,7 @@ import io.trivet.core.sharing.SitePlan;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
 import io.trivet.core.transaction.TransactionRequest.StoredLimit;
-import io.trivet.simulation.cluster.SimGateway;
+import io.trivet.simulation.model.SimGateway;
 import io.trivet.simulation.run.SeededRandom;
 import io.vertx.core.Future;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package io.trivet.simulation.site;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.core.link.LinkException;
 import io.trivet.core.link.LinkSettings;
 import io.trivet.core.link.SiteLinks;
 import io.trivet.core.link.SiteRecords;
@@ -11,13 +12,12 @@ import io.trivet.core.sharing.ProposedPlan;
 import io.trivet.core.sharing.SiteId;
 import io.trivet.core.sharing.SiteOffer;
 import io.trivet.core.sharing.SitePlan;
-import io.trivet.simulation.cluster.ReplicaConvergence;
-import io.trivet.simulation.cluster.SimCluster;
-import io.trivet.simulation.cluster.SimGateway;
-import io.trivet.simulation.cluster.SimNemesis;
-import io.trivet.simulation.cluster.SimWorker;
-import io.trivet.simulation.cluster.SimWorld;
-import io.trivet.simulation.run.RunOptions;
+import io.trivet.simulation.model.ReplicaConvergence;
+import io.trivet.simulation.model.SimCluster;
+import io.trivet.simulation.model.SimGateway;
+import io.trivet.simulation.model.SimNemesis;
+import io.trivet.simulation.model.SimWorker;
+import io.trivet.simulation.model.SimWorld;
 import io.trivet.simulation.run.RunProfile;
 import io.trivet.simulation.run.SeededRandom;
 import io.vertx.core.Future;
@@ -59,9 +59,7 @@ final class SimSite implements SimWorld.Site {
                 run.world().forSite(this, random.below(MAX_CLOCK_OFFSET)),
                 random.fork(),
                 RunProfile.ofSite(random, replicated),
-                RunOptions.DEFAULT,
-                Optional.empty(),
-                Optional.empty());
+                false);
         this.nemesis = new SimNemesis(cluster, random.fork());
         this.leaders = new ReplicaConvergence(cluster);
         cluster.trace().add(() -> cluster.profile() + " " + settings);

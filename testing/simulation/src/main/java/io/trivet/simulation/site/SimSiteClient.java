@@ -9,7 +9,7 @@ import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.sharing.SharedRow;
 import io.trivet.core.sharing.SiteId;
 import io.trivet.core.sharing.VectorClock;
-import io.trivet.simulation.cluster.SimGateway;
+import io.trivet.simulation.model.SimGateway;
 import io.trivet.simulation.run.SeededRandom;
 import io.vertx.core.Future;
 import java.util.Map;

@@ -10,14 +10,14 @@ import io.trivet.core.sharing.SharedRow;
 import io.trivet.core.sharing.SiteId;
 import io.trivet.core.sharing.SitePlan;
 import io.trivet.core.sharing.Version;
-import io.trivet.simulation.cluster.SimGateway;
-import io.trivet.simulation.cluster.SimNetwork;
-import io.trivet.simulation.cluster.SimWorld;
+import io.trivet.simulation.model.SimGateway;
+import io.trivet.simulation.model.SimWorld;
 import io.trivet.simulation.run.RunCounters;
 import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.RunProfile;
 import io.trivet.simulation.run.RunResult;
 import io.trivet.simulation.run.SeededRandom;
+import io.trivet.simulation.world.SimNetwork;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -59,8 +59,7 @@ public final class SiteSimulation {
         this.network = new SimNetwork(
                 world.time(),
                 random.fork(),
-                new RunProfile.Network(random.below(2) * 0.04, random.below(3) * 0.03, 0.03, random.between(2, 40)),
-                1);
+                new RunProfile.Network(random.below(2) * 0.04, random.below(3) * 0.03, 0.03, random.between(2, 40)));
         this.operator = new SimSiteOperator(this, random.fork());
         this.sessionKeys = IntStream.range(0, random.between(2, 4))
                 .mapToObj(number -> Bytes.utf8("k" + number))

@@ -10,6 +10,8 @@ import java.util.Optional;
 
 /** Reads every key through every gateway at the end of a run, retrying until each read succeeds. */
 final class FinalReads {
+    private static final int RETRY_MILLIS = 50;
+
     private final TestedCluster cluster;
     private int remaining;
 
@@ -34,7 +36,8 @@ final class FinalReads {
                 cluster.finishOperation(number, CallResult.found(found.row()));
             } else {
                 cluster.finishOperation(number, CallResult.FAILED);
-                read(gateway, key);
+                // A gateway refuses at once while it counts too many workers as down.
+                cluster.time().schedule(RETRY_MILLIS, () -> read(gateway, key));
             }
         });
     }

@@ -336,13 +336,17 @@ public final class Invariants {
         syncedEpochs.computeIfAbsent(partition, p -> new HashSet<>()).add(epoch);
     }
 
+    public boolean isSynced(int partition, int epoch) {
+        return syncedEpochs.getOrDefault(partition, Set.of()).contains(epoch);
+    }
+
     /** Invariant 13: a joining replica becomes a voter only after a leader has synced it. */
     private void checkSyncs(ClusterMap previous, ClusterMap next) {
         for (int partition = 0; partition < next.partitions().size(); partition++) {
             PartitionConfig before = previous.config(partition);
             boolean promoted =
                     !before.voters().containsAll(next.config(partition).voters());
-            if (promoted && !syncedEpochs.getOrDefault(partition, Set.of()).contains(before.epoch())) {
+            if (promoted && !isSynced(partition, before.epoch())) {
                 report("invariant 13: the change " + before + " of p" + partition + " has completed without a sync");
             }
         }

@@ -5,6 +5,7 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.sharing.SitePlan;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.fixture.VirtualTime;
 import io.trivet.simulation.history.CallHistory;
 import io.trivet.simulation.history.CallResult;
@@ -85,6 +86,13 @@ public abstract class TestedCluster {
         return invariants.violation().or(reads::violation);
     }
 
+    public Optional<String> checkNoRequestFailedWithoutFaults() {
+        long failed = counters.failed + counters.unknown;
+        return profile.hasFaults() || failed == 0
+                ? Optional.empty()
+                : Optional.of(failed + " requests have failed in a run without faults");
+    }
+
     public Optional<String> checkHistory() {
         if (transactions.isPresent()) {
             return transactions.get().check(history.calls());
@@ -100,6 +108,14 @@ public abstract class TestedCluster {
         }
     }
 
+    /** Checks the condition only now and then, because it may cost much more than an event. */
+    public void await(long maxMillis, BooleanSupplier done) {
+        long limit = time.now() + maxMillis;
+        while (time.now() < limit && invariants.violation().isEmpty() && !done.getAsBoolean()) {
+            runUntil(time.now() + (profile.hasRealLimits() ? 500 : 50), () -> false);
+        }
+    }
+
     /** Runs the steps, which return a violation if they find one. */
     public RunResult run(long seed, String kind, RunOptions options, Supplier<Optional<String>> steps) {
         if (options.digested()) {
@@ -109,6 +125,11 @@ public abstract class TestedCluster {
         counters.runs = 1;
         counters.events = time.executed();
         return new RunResult(seed, kind, violation, counters, trace.lines(), digest.finish(violation.isPresent()));
+    }
+
+    public void countMap(ClusterMap newest) {
+        counters.maps++;
+        counters.configs = newest.partitions().stream().mapToLong(each -> each.config().epoch()).sum();
     }
 
     public void heal() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.fixture.VirtualTime;
 import io.trivet.membership.NodeList;
+import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.RunProfile;
 import io.trivet.simulation.run.SeededRandom;
 import io.trivet.simulation.world.SimDatabase;
@@ -20,12 +21,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs scripted faults on three real workers, in virtual time. */
 final class NodeFaultsTest {
     private final SeededRandom random = new SeededRandom(1);
-    private final NodeCluster cluster = new NodeCluster(new VirtualTime(), random, threeWorkers(), false);
+    private final NodeCluster cluster = new NodeCluster(new VirtualTime(), random, threeWorkers(), RunOptions.DEFAULT);
     private SimNode victim;
     private SimDatabase database;
 
     private RunProfile threeWorkers() {
-        RunProfile any = RunProfile.ofNodes(random, 50);
+        RunProfile any = RunProfile.ofHealing(random, 50);
         RunProfile.Shape shape = new RunProfile.Shape(3, 3, 6, 8, 1, 0, 0);
         return new RunProfile(any.kind(), shape, any.network(), any.faults(), any.load(), any.settings());
     }

@@ -1,0 +1,142 @@
+package io.trivet.simulation.node;
+
+import io.trivet.core.planning.AdminCommand;
+import io.trivet.core.topology.WorkerSet;
+import io.trivet.fixture.VirtualTime;
+import io.trivet.simulation.run.RunOptions;
+import io.trivet.simulation.run.RunProfile;
+import io.trivet.simulation.run.RunResult;
+import io.trivet.simulation.run.SeededRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Runs one seed with the real time limits. After the faults, the cluster must heal by itself. */
+public final class HealingSimulation {
+    /** A cluster may wait for the default of {@code REPLACE_AFTER}, which is half of this. */
+    private static final long HEALING_LIMIT_MILLIS = 600_000;
+
+    /** A known limit: a process counts as slow only after this time, so it can fail requests until then (seed 619). */
+    private static final long WARM_UP_MILLIS = 30_000;
+
+    private static final int SINGLE_FAULTS = 3;
+    private static final int SEEDS_PER_LONG_OUTAGE = 25;
+
+    private enum Kind {
+        /** Faults overlap. */
+        MANY_FAULTS,
+        /** Faults start before the bootstrap. */
+        EARLY_FAULTS,
+        /** Each fault hits a healthy cluster, so no request to another node may fail. */
+        SINGLE_FAULTS,
+        /** A worker returns after it has missed many writes. */
+        LONG_OUTAGE,
+        /** Two workers lose their disks, and an operator recovers the cluster. */
+        RECOVERY
+    }
+
+    private final SeededRandom random;
+    private final Kind kind;
+    private final NodeCluster cluster;
+    private final NodeNemesis nemesis;
+    private final Workloads workloads;
+
+    private HealingSimulation(long seed, RunOptions options) {
+        this.random = new SeededRandom(seed);
+        Kind drawn = random.oneIn(16)
+                ? Kind.RECOVERY
+                : random.pick(List.of(Kind.MANY_FAULTS, Kind.MANY_FAULTS, Kind.EARLY_FAULTS, Kind.SINGLE_FAULTS));
+        this.kind = seed % SEEDS_PER_LONG_OUTAGE == 0 ? Kind.LONG_OUTAGE : drawn;
+        RunProfile profile =
+                RunProfile.ofHealing(random, options.operations() / (kind == Kind.SINGLE_FAULTS ? SINGLE_FAULTS : 1));
+        RunOptions drawnOptions = options.withRandomWorkloads(random);
+        this.cluster = new NodeCluster(new VirtualTime(), random.fork(), profile, drawnOptions);
+        this.workloads = new Workloads(cluster, random.fork(), drawnOptions);
+        this.nemesis = new NodeNemesis(cluster, random.fork());
+    }
+
+    public static RunResult run(long seed, RunOptions options) {
+        HealingSimulation simulation = new HealingSimulation(seed, options);
+        NodeCluster cluster = simulation.cluster;
+        return NodeLog.during(cluster, () -> cluster.run(seed, simulation.kind.name(), options, simulation::run));
+    }
+
+    private Optional<String> run() {
+        cluster.start();
+        if (kind != Kind.EARLY_FAULTS) {
+            awaitHealing();
+            nemesis.backUp();
+        }
+        workloads.start();
+        switch (kind) {
+            case SINGLE_FAULTS -> IntStream.range(0, SINGLE_FAULTS).forEach(round -> runSingleFault());
+            case LONG_OUTAGE -> {
+                runClients();
+                new LongOutage(cluster).run();
+            }
+            case RECOVERY -> runRecovery();
+            default -> {
+                nemesis.start();
+                if (random.oneIn(2)) {
+                    workloads.addDamage();
+                }
+                runClients();
+            }
+        }
+        cluster.heal();
+        // This comes before the final reads, because they would elect leaders and end intents.
+        awaitHealing();
+        return cluster.invariants().violation().or(cluster::checkKeysReadable).or(workloads::check).or(cluster::checkHistory);
+    }
+
+    private void runClients() {
+        cluster.startClients(random);
+        cluster.runUntil(Long.MAX_VALUE, cluster::areClientsDone);
+    }
+
+    private void runSingleFault() {
+        SimNode victim = random.pick(cluster.nodes());
+        Fault fault = random.pick(Fault.HARMLESS_ALONE);
+        if (fault == Fault.STUTTER) {
+            cluster.runUntil(cluster.time().now() + WARM_UP_MILLIS, () -> false);
+        }
+        cluster.avoid(victim);
+        cluster.time().schedule(random.below(500), () -> nemesis.inject(fault, victim));
+        runClients();
+        if (cluster.counters().failed + cluster.counters().unknown + cluster.counters().retried > 0) {
+            cluster.invariants().report("a request has failed, although the only fault was " + fault + " at " + victim);
+        }
+        awaitHealing();
+    }
+
+    /** All replicas have every write by then, so the recovery must lose nothing. */
+    private void runRecovery() {
+        runClients();
+        awaitHealing();
+        List<SimNode> lost = cluster.workers().subList(1, 3);
+        WorkerSet numbers = WorkerSet.copyOf(
+                lost.stream().flatMap(node -> node.number().stream()).toList());
+        cluster.invariants().onDeclaredLost(numbers);
+        cluster.setMapQuorum(false);
+        for (SimNode node : lost) {
+            node.kill(random.below(20_000));
+            node.replaceDisk();
+        }
+        cluster.await(HEALING_LIMIT_MILLIS, () -> {
+            cluster.nodes().get(0).process().send(new AdminCommand.Recover(numbers));
+            return cluster.invariants()
+                    .newestMap()
+                    .orElseThrow()
+                    .removedWorkers()
+                    .containsAll(numbers);
+        });
+        cluster.setMapQuorum(true);
+    }
+
+    private void awaitHealing() {
+        HealingCheck check = new HealingCheck(cluster);
+        cluster.await(HEALING_LIMIT_MILLIS, () -> nemesis.isQuiet() && check.problem().isEmpty());
+        check.problem()
+                .ifPresent(problem -> cluster.invariants().report("stuck: " + problem + ": " + cluster.describe()));
+    }
+}

@@ -1,0 +1,77 @@
+package io.trivet.simulation.node;
+
+import io.trivet.controller.ControllerVerticle;
+import io.trivet.core.watch.WatchFeed;
+import io.trivet.node.ClusterNode;
+import io.trivet.settings.Configuration;
+import io.trivet.settings.SettingGroup;
+import io.trivet.simulation.run.RunProfile;
+import io.trivet.simulation.run.SeededRandom;
+import io.trivet.worker.WorkerVerticle;
+import io.trivet.worker.role.LaneEnvironment;
+import io.trivet.worker.role.Worker;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Reads the real settings for the nodes of one run. Most runs then shorten the time limits and shrink the buffers. */
+final class NodeSettings {
+    private static final List<SettingGroup> GROUPS = Stream.concat(
+                    WorkerVerticle.settings().stream(), ControllerVerticle.settings().stream())
+            .distinct()
+            .toList();
+    private static final long STALL_MILLIS = 60;
+    private static final long RECONNECT_MILLIS = 15;
+    private static final int TINY_BACKUP_BYTES = 400;
+
+    private final RunProfile profile;
+    private final boolean hasZones;
+    private final boolean backupsOverflow;
+    private final WatchFeed.Limits watchLimits;
+    private final JsonObject json;
+
+    NodeSettings(RunProfile profile, SeededRandom random) {
+        this.profile = profile;
+        this.hasZones = profile.kind() == RunProfile.Kind.HEALING && random.oneIn(3);
+        this.backupsOverflow = random.oneIn(5);
+        this.watchLimits = new WatchFeed.Limits(random.between(1, 6), 256 << 10, random.oneIn(2) ? 0 : 64);
+        this.json = new JsonObject()
+                .put("MAP_VOTERS", "w0,w1,w2")
+                .put("PARTITIONS", profile.shape().partitions())
+                .put("STORAGE_THREADS", profile.shape().lanes())
+                .put("WORKER_CACHE_SIZE", "16KiB")
+                .put("REPLACE_AFTER", random.pick(List.of("5s", "5m")))
+                .put("PURGE_AFTER", random.pick(List.of("1s", "10m")));
+        if (hasZones && random.oneIn(2)) {
+            json.put("LEADER_ZONES", "zone1,zone0");
+        }
+        if (!profile.hasRealLimits()) {
+            json.put("DOWN_AFTER", "3s").put("REPLACE_AFTER", "100ms");
+        }
+    }
+
+    Configuration configure(String name, int index) {
+        JsonObject own = json.copy().put("NAME", name).put("ZONE", hasZones ? "zone" + index % 3 : "default");
+        return Configuration.read(own, Map.of(), GROUPS);
+    }
+
+    ClusterNode.Settings ofNode(ClusterNode.Settings real) {
+        return new ClusterNode.Settings(real.name(), real.zone(), real.lanes(), profile.gateway(), real.detection());
+    }
+
+    Worker.Settings ofWorker(Worker.Settings real) {
+        LaneEnvironment.Tuning tuning = real.tuning();
+        if (!profile.hasRealLimits()) {
+            long backupBytes = backupsOverflow ? TINY_BACKUP_BYTES : tuning.backupKeyBytes();
+            tuning = new LaneEnvironment.Tuning(
+                    STALL_MILLIS, RECONNECT_MILLIS, tuning.responseTimeoutMillis(), backupBytes, profile.settings());
+        }
+        return new Worker.Settings(ofNode(real.node()), tuning, watchLimits, real.isAlone());
+    }
+
+    @Override
+    public String toString() {
+        return json + (hasZones ? " in zones" : "");
+    }
+}
