@@ -3,7 +3,7 @@ package io.trivet.worker.role;
 import io.trivet.core.consensus.protocol.KeyInDoubtException;
 import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.node.ClusterNode;
@@ -70,8 +70,8 @@ final class DamageReporter {
 
     /** Without the quoting, a key could forge a line of the log. */
     private static String describe(int partition, Bytes key) {
-        return key.equals(PurgeWatermark.KEY)
-                ? "the purge watermark of partition " + partition
+        return key.equals(PartitionMetadata.KEY)
+                ? "the metadata of partition " + partition
                 : "the key " + Json.encode(key.text());
     }
 

@@ -214,7 +214,7 @@ public final class WorkerDatabase {
     /**
      * PostgreSQL's estimate of the database's size.
      *
-     * @param rows may include tombstones and purge watermarks
+     * @param rows may include tombstones and partition metadata
      * @param bytes the size on disk, including indexes
      */
     public record Size(long rows, long bytes, long bufferBytes) {}

@@ -18,8 +18,8 @@ final class DamageReporterTest {
     }
 
     @Test
-    void tellsTheWatermarkFromAnUnknownKey() {
-        assertStartsWith("the row of the purge watermark of partition 7", "", RowDamage.Kind.UNREADABLE);
+    void tellsTheMetadataFromAnUnknownKey() {
+        assertStartsWith("the row of the metadata of partition 7", "", RowDamage.Kind.UNREADABLE);
         assertStartsWith("a page of partition 7", "", RowDamage.Kind.BAD_PAGE);
     }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.trivet.core.consensus.protocol.DamageReport;
 import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.scheduler.NodeClock;
 import io.trivet.transport.message.Impairments;
 import java.util.Set;
@@ -28,7 +28,7 @@ final class WorkerImpairmentsTest {
         report(8, "b", RowDamage.Kind.UNREPAIRABLE);
         report(8, "b", RowDamage.Kind.UNREADABLE);
         report(9, "", RowDamage.Kind.BAD_PAGE);
-        report(7, PurgeWatermark.KEY.text(), RowDamage.Kind.UNREADABLE);
+        report(7, PartitionMetadata.KEY.text(), RowDamage.Kind.UNREADABLE);
         now = DamageRecords.IMPAIRED_MILLIS - 1;
         assertEquals(Set.of(7, 8, 9), impairments.current().damagedPartitions());
         now++;

@@ -13,7 +13,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeyState;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowDigest;
@@ -73,9 +73,10 @@ class RowColumnsTest {
     }
 
     @Test
-    void aPurgeWatermark() {
-        PurgeWatermark watermark = new PurgeWatermark(SOME_ID, 7, STAMP, 1L << 48, Bytes.utf8("sites"), Bytes.EMPTY);
-        assertRoundTrip(PurgeWatermark.KEY, new Row(STAMP, watermark.toState(5)));
+    void partitionMetadata() {
+        PartitionMetadata metadata =
+                new PartitionMetadata(SOME_ID, 7, STAMP, 1L << 48, Bytes.utf8("sites"), Bytes.EMPTY);
+        assertRoundTrip(PartitionMetadata.KEY, new Row(STAMP, metadata.toState(5)));
     }
 
     @Test

@@ -36,7 +36,7 @@ public record BackupRequest(int partition, UUID backup, long number, long starte
         /** Belongs to a restore, and needs no {@link Start}. See {@link FencingFloor}. */
         record RaiseFencingFloor(long floor) implements Step {}
 
-        /** Belongs to no backup, but changes the purge watermark as a restore does. */
+        /** Belongs to no backup, but changes the metadata of the partition as a restore does. */
         record InstallHistoryRules(HistoryRules rules) implements Step {}
     }
 }

@@ -59,13 +59,13 @@ public final class BackupRequestHandler {
     private Future<BackupResponse> handle(BackupRequest request, Leader leader) {
         if (request.step() instanceof Step.RaiseFencingFloor raise) {
             return leader.cache()
-                    .raiseWatermark(watermark -> watermark.withFencingFloorAtLeast(raise.floor()))
+                    .updateMetadata(metadata -> metadata.withFencingFloorAtLeast(raise.floor()))
                     .map(BackupResponse.of(Status.DONE));
         }
         if (request.step() instanceof Step.InstallHistoryRules install) {
             // Running writes may have begun under the previous rules (H2).
             return leader.cache()
-                    .raiseWatermark(install.rules()::installIn)
+                    .updateMetadata(install.rules()::installIn)
                     .compose(chosen -> leader.cache().awaitRunningTasks())
                     .map(BackupResponse.of(Status.DONE));
         }

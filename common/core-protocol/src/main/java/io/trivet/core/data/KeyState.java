@@ -37,7 +37,7 @@ public record KeyState(
         this(content, etag, version, expiresAt, writtenAt, clock, recent, IntentAndDecisions.NONE, StoredHistory.NONE);
     }
 
-    /** Returns the state of a key without a row. The arguments come from the {@link PurgeWatermark}. */
+    /** Returns the state of a key without a row. The arguments come from the {@link PartitionMetadata}. */
     public static KeyState absent(long purgedFencingNumber, OperationId newestPurgedId) {
         return new KeyState(
                 Content.TOMBSTONE,

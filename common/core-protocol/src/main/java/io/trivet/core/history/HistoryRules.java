@@ -3,13 +3,13 @@ package io.trivet.core.history;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * All history rules of the cluster. Their prefixes do not overlap. Each partition has a copy in its purge watermark.
+ * All history rules of the cluster. Their prefixes do not overlap. Each partition has a copy in its metadata.
  *
  * @param version grows with each change, so that a late message cannot bring older rules back (H3)
  */
@@ -24,10 +24,10 @@ public record HistoryRules(long version, List<HistoryRule> all) {
         private Bytes encoded = Bytes.EMPTY;
         private HistoryRules decoded = NONE;
 
-        public HistoryRules of(PurgeWatermark watermark) {
-            if (!watermark.historyRules().equals(encoded)) {
-                decoded = decode(watermark.historyRules());
-                encoded = watermark.historyRules();
+        public HistoryRules of(PartitionMetadata metadata) {
+            if (!metadata.historyRules().equals(encoded)) {
+                decoded = decode(metadata.historyRules());
+                encoded = metadata.historyRules();
             }
             return decoded;
         }
@@ -59,8 +59,8 @@ public record HistoryRules(long version, List<HistoryRule> all) {
         return rules;
     }
 
-    public PurgeWatermark installIn(PurgeWatermark watermark) {
-        return version > decode(watermark.historyRules()).version ? watermark.withHistoryRules(encode()) : watermark;
+    public PartitionMetadata installIn(PartitionMetadata metadata) {
+        return version > decode(metadata.historyRules()).version ? metadata.withHistoryRules(encode()) : metadata;
     }
 
     public Bytes encode() {

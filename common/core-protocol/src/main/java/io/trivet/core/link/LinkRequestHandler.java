@@ -61,9 +61,9 @@ public final class LinkRequestHandler {
     private static Future<PullPage> update(
             Leader leader, Function<Optional<PartitionSharing>, PartitionSharing> change) {
         return leader.cache()
-                .raiseWatermark(watermark -> {
-                    Optional<PartitionSharing> known = leader.sharing(watermark);
-                    return change.apply(known).storeIn(watermark, known);
+                .updateMetadata(metadata -> {
+                    Optional<PartitionSharing> known = leader.sharing(metadata);
+                    return change.apply(known).storeIn(metadata, known);
                 })
                 .map(PullPage.EMPTY);
     }
@@ -71,8 +71,8 @@ public final class LinkRequestHandler {
     /** Fails unless the partition follows exactly this plan (L9). */
     private static Future<PartitionSharing> sharing(Leader leader, long planHash) {
         return leader.cache()
-                .watermark()
-                .map(watermark -> leader.sharing(watermark)
+                .metadata()
+                .map(metadata -> leader.sharing(metadata)
                         .filter(sharing -> sharing.planHash() == planHash)
                         .orElseThrow(() -> new LinkException("the partition follows another plan")));
     }

@@ -2,7 +2,7 @@ package io.trivet.core.sharing;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import java.util.Collections;
 import java.util.Optional;
@@ -10,8 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The plan that one partition follows, and its receipts from the other sites. The {@link PurgeWatermark} stores it, so
- * every leader of the partition knows it before it writes.
+ * The plan that one partition follows, and its receipts from the other sites. The {@link PartitionMetadata} stores it,
+ * so every leader of the partition knows it before it writes.
  *
  * @param installedUnder the ballot that stored the plan. Writes of this ballot may still follow the previous plan.
  * @param homeUpTo this site may write the prefixes whose home it has become up to this version of the plan (L11)
@@ -68,32 +68,32 @@ public record PartitionSharing(
         return plan.prefixOf(key).map(prefix -> new SharedKeyRules(this, prefix));
     }
 
-    /** Returns the watermark with this state. The fencing numbers of keys that lose their home must not fall. */
-    public PurgeWatermark storeIn(PurgeWatermark watermark, Optional<PartitionSharing> previous) {
+    /** Returns the metadata with this state. The fencing numbers of keys that lose their home must not fall. */
+    public PartitionMetadata storeIn(PartitionMetadata metadata, Optional<PartitionSharing> previous) {
         boolean losesHome = previous.stream()
                 .flatMap(known -> known.plan.prefixes().stream())
                 .anyMatch(prefix -> prefix.home().isPresent() && !hasHome(prefix.start()));
-        return (losesHome ? withHomeNumbers(watermark) : watermark).withSites(SiteCodec.encode(this));
+        return (losesHome ? withHomeNumbers(metadata) : metadata).withSites(SiteCodec.encode(this));
     }
 
-    /** Returns the watermark that a new row of the key inherits. */
-    public PurgeWatermark inheritedBy(Bytes key, PurgeWatermark watermark) {
-        return hasHome(key) ? withHomeNumbers(watermark) : watermark;
+    /** Returns the metadata that a new row of the key inherits. */
+    public PartitionMetadata inheritedBy(Bytes key, PartitionMetadata metadata) {
+        return hasHome(key) ? withHomeNumbers(metadata) : metadata;
     }
 
-    /** Like {@link PurgeWatermark#covering}, but keeps the fencing numbers of homes apart. */
-    public PurgeWatermark covering(PurgeWatermark watermark, Bytes key, Row tombstone) {
-        PurgeWatermark raised = watermark.covering(tombstone);
+    /** Like {@link PartitionMetadata#covering}, but keeps the fencing numbers of homes apart. */
+    public PartitionMetadata covering(PartitionMetadata metadata, Bytes key, Row tombstone) {
+        PartitionMetadata raised = metadata.covering(tombstone);
         if (!hasHome(key)) {
             return raised;
         }
         long purged = Math.max(purgedHomeNumber, raised.fencingNumber());
         return new PartitionSharing(plan, planHash, self, installedUnder, homeUpTo, purged, receipts)
-                .storeIn(raised.withFencingNumber(watermark.fencingNumber()), Optional.empty());
+                .storeIn(raised.withFencingNumber(metadata.fencingNumber()), Optional.empty());
     }
 
-    private PurgeWatermark withHomeNumbers(PurgeWatermark watermark) {
-        return watermark.withFencingNumber(Math.max(watermark.fencingNumber(), purgedHomeNumber));
+    private PartitionMetadata withHomeNumbers(PartitionMetadata metadata) {
+        return metadata.withFencingNumber(Math.max(metadata.fencingNumber(), purgedHomeNumber));
     }
 
     private boolean hasHome(Bytes keyOrPrefix) {

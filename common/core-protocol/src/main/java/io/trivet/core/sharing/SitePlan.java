@@ -3,7 +3,7 @@ package io.trivet.core.sharing;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyHash;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -143,7 +143,7 @@ public record SitePlan(int version, SortedMap<SiteId, String> sites, List<Prefix
 
     /** Whether Trivet keeps the key for itself. Lists, watches, backups and links skip such keys. */
     public static boolean isInternal(Bytes key) {
-        return key.equals(PurgeWatermark.KEY) || key.startsWith(RESERVED);
+        return key.equals(PartitionMetadata.KEY) || key.startsWith(RESERVED);
     }
 
     /** Returns the name of each prefix's home, as {@link #next} takes them. */

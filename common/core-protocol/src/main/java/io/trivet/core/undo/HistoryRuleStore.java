@@ -2,7 +2,7 @@ package io.trivet.core.undo;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.backup.BackupRequest;
-import io.trivet.core.backup.WatermarkUpdate;
+import io.trivet.core.backup.PartitionMetadataUpdate;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
@@ -46,7 +46,7 @@ public record HistoryRuleStore(Function<GatewayRequest, Future<GatewayResult>> g
      * stored rules never promise more than the partitions do (H2), so you can simply repeat the change.
      */
     public Future<HistoryRules> replace(
-            Stored before, List<HistoryRule> rules, WatermarkUpdate partitions, LongSupplier millisLeft) {
+            Stored before, List<HistoryRule> rules, PartitionMetadataUpdate partitions, LongSupplier millisLeft) {
         Scheduler clock = partitions.scheduler();
         // A recovery can lose the last versions of the key, although partitions have them.
         long version = Math.max(before.rules.version() + 1, clock.wallClockMillis());

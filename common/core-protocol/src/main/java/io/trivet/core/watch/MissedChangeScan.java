@@ -11,7 +11,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.vertx.core.Future;
@@ -63,8 +63,8 @@ final class MissedChangeScan {
         return FutureSequence.repeat(new KeySelection.All(prefix), this::scan)
                 .compose(listed ->
                         FutureSequence.forEachInBatches(List.copyOf(candidates), MAX_PARALLEL_READS, this::read))
-                .compose(read -> cache.rewrite(PurgeWatermark.KEY, watermark -> Optional.empty()))
-                .map(watermark -> exceedsLimit() || mayHaveMissedPurge(PurgeWatermark.of(watermark))
+                .compose(read -> cache.rewrite(PartitionMetadata.KEY, metadata -> Optional.empty()))
+                .map(metadata -> exceedsLimit() || mayHaveMissedPurge(PartitionMetadata.of(metadata))
                         ? Optional.<List<Change>>empty()
                         : Optional.of(List.copyOf(found.values())))
                 // After a gap, a key in doubt stops only the watchers of its own prefix.
@@ -116,8 +116,8 @@ final class MissedChangeScan {
     }
 
     /** A purged tombstone cannot be reported any more, so the watcher has a gap. */
-    private boolean mayHaveMissedPurge(PurgeWatermark watermark) {
-        return mayBeMissed(watermark.highestStamp(), since);
+    private boolean mayHaveMissedPurge(PartitionMetadata metadata) {
+        return mayBeMissed(metadata.highestStamp(), since);
     }
 
     private boolean exceedsLimit() {

@@ -47,10 +47,10 @@ final class RowFormatTest {
                 kind -> new StoredDecision(STAMP, new Decision(kind, 4)));
         file.add(
                 through(
-                        watermark -> new Row(STAMP, watermark.toState(TIME)),
-                        row -> PurgeWatermark.of(Optional.of(row))),
+                        metadata -> new Row(STAMP, metadata.toState(TIME)),
+                        row -> PartitionMetadata.of(Optional.of(row))),
                 "watermark",
-                new PurgeWatermark(OPERATION, 5, OLDER_STAMP, 900, Bytes.utf8("sites"), Bytes.EMPTY));
+                new PartitionMetadata(OPERATION, 5, OLDER_STAMP, 900, Bytes.utf8("sites"), Bytes.EMPTY));
         file.verify(Row.class);
     }
 
@@ -72,9 +72,9 @@ final class RowFormatTest {
         file.add(
                 through(
                         rules -> new Row(
-                                STAMP, rules.installIn(PurgeWatermark.NONE).toState(TIME)),
+                                STAMP, rules.installIn(PartitionMetadata.NONE).toState(TIME)),
                         row -> HistoryRules.decode(
-                                PurgeWatermark.of(Optional.of(row)).historyRules())),
+                                PartitionMetadata.of(Optional.of(row)).historyRules())),
                 "history-rules",
                 new HistoryRules(7, List.of(rule)));
         file.addResult(

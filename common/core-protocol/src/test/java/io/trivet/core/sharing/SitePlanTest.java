@@ -10,7 +10,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.OperationId;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import java.util.Map;
@@ -71,7 +71,7 @@ class SitePlanTest {
         SitePlan all = SitePlan.NONE.next(CLUSTERS, Map.of("", NO_HOME));
 
         assertTrue(all.prefixOf(Bytes.utf8("any")).isPresent());
-        assertEquals(Optional.empty(), all.prefixOf(PurgeWatermark.KEY));
+        assertEquals(Optional.empty(), all.prefixOf(PartitionMetadata.KEY));
         assertEquals(Optional.empty(), all.prefixOf(SitePlan.RESERVED.successor()));
     }
 
@@ -94,8 +94,8 @@ class SitePlanTest {
         SiteId self = new SiteId("eu", 1);
         long number = SharedKeyRules.FIRST_HOME_NUMBER + 7;
         Row tombstone = new Row(RowStamp.NONE, KeyState.absent(number, OperationId.NONE));
-        PurgeWatermark purged = PartitionSharing.install(Optional.empty(), FIRST, self, Ballot.NONE)
-                .covering(PurgeWatermark.NONE, lock, tombstone);
+        PartitionMetadata purged = PartitionSharing.install(Optional.empty(), FIRST, self, Ballot.NONE)
+                .covering(PartitionMetadata.NONE, lock, tombstone);
         Optional<PartitionSharing> sharing = new SharingCache().of(purged);
 
         assertEquals(number, sharing.orElseThrow().inheritedBy(lock, purged).fencingNumber());

@@ -6,7 +6,7 @@ import io.trivet.core.backup.BackupRequest;
 import io.trivet.core.backup.BackupSettings;
 import io.trivet.core.backup.BackupSink;
 import io.trivet.core.backup.FencingFloor;
-import io.trivet.core.backup.WatermarkUpdate;
+import io.trivet.core.backup.PartitionMetadataUpdate;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.sharing.SitePlan;
 import io.trivet.core.topology.ClusterMap;
@@ -103,7 +103,7 @@ public final class BackupEndpoints {
                         "This node's clock shows " + now + ", so it cannot choose safe fencing numbers."
                                 + " Nothing was changed. Set the clock."));
         JsonObject result = new JsonObject().put("fencing_floor", floor).put("time", now.toString());
-        return new WatermarkUpdate(backend.backups(), scheduler, BackupSettings.DEFAULTS, partitions)
+        return new PartitionMetadataUpdate(backend.backups(), scheduler, BackupSettings.DEFAULTS, partitions)
                 .run(new BackupRequest.Step.RaiseFencingFloor(floor), timeoutMillis)
                 .compose(raised -> SiteAccess.records(backend)
                         .raiseRestoredVersion(planVersion)

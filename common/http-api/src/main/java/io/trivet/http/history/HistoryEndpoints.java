@@ -6,7 +6,7 @@ import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.history.HistoryRule;
 import io.trivet.core.history.VersionList;
@@ -153,7 +153,7 @@ public final class HistoryEndpoints {
 
     private Future<VersionList> read(ApiRequest request, Bytes key, HistoryRule rule, HistoryDeadline deadline) {
         return service.readWithHistory(request.caller(), key, deadline.millisLeft())
-                .map(row -> row.map(Row::state).orElseGet(PurgeWatermark.NONE::absentKeyState))
+                .map(row -> row.map(Row::state).orElseGet(PartitionMetadata.NONE::absentKeyState))
                 .map(state -> VersionList.of(state, rule, service.wallClock()).readable(service.wallClock()));
     }
 

@@ -2,7 +2,7 @@ package io.trivet.http.history;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.backup.BackupSettings;
-import io.trivet.core.backup.WatermarkUpdate;
+import io.trivet.core.backup.PartitionMetadataUpdate;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.history.HistoryRule;
@@ -97,7 +97,8 @@ public final class HistoryRuleEndpoints {
         HistoryRuleStore store = storeUntil(deadline);
         int partitions =
                 ClusterLookup.requireMap(backend.cluster()).partitions().size();
-        WatermarkUpdate update = new WatermarkUpdate(backend.backups(), scheduler, BackupSettings.DEFAULTS, partitions);
+        PartitionMetadataUpdate update =
+                new PartitionMetadataUpdate(backend.backups(), scheduler, BackupSettings.DEFAULTS, partitions);
         return read(store).compose(stored -> {
             Bytes other =
                     stored.rules().overlapping(prefix).map(HistoryRule::prefix).orElse(prefix);

@@ -1,7 +1,7 @@
 package io.trivet.simulation.cluster;
 
 import io.trivet.core.backup.BackupSettings;
-import io.trivet.core.backup.WatermarkUpdate;
+import io.trivet.core.backup.PartitionMetadataUpdate;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.undo.HistoryRuleStore;
 import io.trivet.simulation.run.SeededRandom;
@@ -44,8 +44,8 @@ final class UndoWorkload {
     private void keep(SimGateway gateway) {
         HistoryRuleStore store = new HistoryRuleStore(gateway::submit);
         int partitions = gateway.map().orElseThrow().partitions().size();
-        WatermarkUpdate update =
-                new WatermarkUpdate(new SimBackup(cluster, gateway, settings), gateway.time(), settings, partitions);
+        PartitionMetadataUpdate update = new PartitionMetadataUpdate(
+                new SimBackup(cluster, gateway, settings), gateway.time(), settings, partitions);
         Bytes prefix = Bytes.of(Arrays.copyOf(cluster.key(0).array(), 1));
         store.read()
                 .compose(stored -> store.replace(

@@ -54,7 +54,7 @@ final class BackupMutants {
                     in("Leadership").remove("&& runningWork.hasTasks()")),
             Mutant.of(
                     "a purge forgets the fencing floor",
-                    in("PurgeWatermark").replace("highestStamp), fencingFloor,", "highestStamp), 0,")));
+                    in("PartitionMetadata").replace("highestStamp), fencingFloor,", "highestStamp), 0,")));
 
     private BackupMutants() {}
 }

@@ -22,7 +22,7 @@ final class DamageMutants {
             Mutant.of(
                     "D2: a voter without a row supports an old row",
                     Scenario.DAMAGED_LEADER,
-                    in("Witness").replace("own.filter(stamp -> wasOnAllVoters(stamp, watermark)).isEmpty()", "true")),
+                    in("Witness").replace("own.filter(stamp -> wasOnAllVoters(stamp, metadata)).isEmpty()", "true")),
             Mutant.of(
                     "D2: the highest stamp always wins",
                     Scenario.DAMAGED_LEADER,
@@ -33,7 +33,7 @@ final class DamageMutants {
                     in("ExpirySweep").remove(".compose(available -> compareAllReplicas(tombstone))")),
             Mutant.of(
                     "D2: a lost purge counts as damage",
-                    in("RowVote").remove("&& newest().filter(watermark::covers).isEmpty()")),
+                    in("RowVote").remove("&& newest().filter(metadata::covers).isEmpty()")),
             Mutant.of(
                     "D3: one row outvotes one absence",
                     Scenario.KEY_IN_DOUBT,

@@ -62,7 +62,7 @@ final class ExactlyOnceMutants {
                                     "new RowStamp(ballot, stepBefore + 1)")),
             Mutant.of(
                     "a purge forgets the fencing number",
-                    in("PurgeWatermark").replace("Math.max(fencingNumber, state.fencingNumber())", "fencingNumber")),
+                    in("PartitionMetadata").replace("Math.max(fencingNumber, state.fencingNumber())", "fencingNumber")),
             Mutant.of(
                     "a retry gets the current fencing number",
                     in("IdempotencyCheck")

@@ -52,7 +52,7 @@ final class LeaderMutants {
                                     "queue.chosenRow().restore(stored, false); return queue.overwriteOrphan();")),
             Mutant.of(
                     "F7: a key is evicted while a write is pending",
-                    in("KeyCache").replace("!watermark && queue.isIdle()", "!watermark")),
+                    in("KeyCache").replace("!isMetadata && queue.isIdle()", "!isMetadata")),
             Mutant.of(
                     "F7: a key is evicted before it is stored locally",
                     4_000,
@@ -110,7 +110,7 @@ final class LeaderMutants {
             Mutant.of(
                     "a purge does not wait for an id from the future",
                     Scenario.PURGED_FUTURE_ID,
-                    in("TombstonePurge").remove("hasIdFromTheFuture(watermark) ||")),
+                    in("TombstonePurge").remove("hasIdFromTheFuture(metadata) ||")),
             Mutant.of("wrong clocks stop the purges", in("TombstonePurge").remove("!isWatermarkAhead &&")),
             Mutant.of(
                     "a purge needs only a quorum",

@@ -168,8 +168,7 @@ final class SiteMutants {
                     in("SharedKeyRules").remove("firstNumberOf(prefix.homeSince()) +")),
             Mutant.of(
                     "L12: a new row forgets the purged numbers of its home",
-                    in("PartitionSharing")
-                            .replace("hasHome(key) ? withHomeNumbers(watermark) : watermark", "watermark")),
+                    in("PartitionSharing").replace("hasHome(key) ? withHomeNumbers(metadata) : metadata", "metadata")),
             Mutant.of(
                     "L13: a request does not wait for its token",
                     in("CausalRequest").replace("await(token.site, token.round)", "Future.<Void>succeededFuture()")),

@@ -99,7 +99,7 @@ final class TransactionMutants {
                                     "stored.newestDroppedId()")),
             Mutant.of(
                     "T8: the purge watermark does not cover the decisions",
-                    in("PurgeWatermark").replace("state.newestId()", "state.recent().newestId()")),
+                    in("PartitionMetadata").replace("state.newestId()", "state.recent().newestId()")),
             Mutant.of(
                     "T8: a decline is not remembered",
                     in("IntentApplier")

@@ -10,7 +10,7 @@ final class UndoMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
                     "H1: a new watermark forgets the history rules",
-                    in("PurgeWatermark").replace("floor), sites, historyRules", "floor), sites, Bytes.EMPTY")),
+                    in("PartitionMetadata").replace("floor), sites, historyRules", "floor), sites, Bytes.EMPTY")),
             Mutant.of(
                     "H1: a batch records only its first write",
                     in("WriteBatchApplier")
@@ -23,7 +23,7 @@ final class UndoMutants {
                     in("WriteBatchApplier").replace("history.afterExpiry(before, state)", "before.history()")),
             Mutant.of(
                     "H2: a rule counts as enforced without all partitions",
-                    in("WatermarkUpdate")
+                    in("PartitionMetadataUpdate")
                             .replace(
                                     "response.status() == Status.DONE",
                                     "response.isServed() || step instanceof Step.InstallHistoryRules")),

@@ -23,7 +23,7 @@ final class WatchMutants {
             Mutant.of(
                     "a purged tombstone does not count as a gap",
                     200,
-                    in("MissedChangeScan").replace("mayBeMissed(watermark.highestStamp(), since)", "false")),
+                    in("MissedChangeScan").replace("mayBeMissed(metadata.highestStamp(), since)", "false")),
             Mutant.of(
                     "a change buffer survives a cache invalidation",
                     10_000,

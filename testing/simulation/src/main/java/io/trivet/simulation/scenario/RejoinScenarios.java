@@ -187,7 +187,7 @@ final class RejoinScenarios {
 
         Site restore(int savedVersion, long floor) {
             Leader partition = leader.leader();
-            await(partition.cache().raiseWatermark(watermark -> watermark.withFencingFloorAtLeast(floor)));
+            await(partition.cache().updateMetadata(metadata -> metadata.withFencingFloorAtLeast(floor)));
             plan = plan.afterRestore(savedVersion);
             return this;
         }

@@ -2,7 +2,7 @@ package io.trivet.simulation.site;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.link.PullResponder;
 import io.trivet.core.sharing.PartitionSharing;
@@ -227,10 +227,10 @@ public final class SiteSimulation {
     private boolean isLinked(SimSite site) {
         return site.isReady()
                 && IntStream.range(0, site.cluster().profile().shape().partitions())
-                        .mapToObj(
-                                partition -> site.cluster().invariants().newestChosenRow(partition, PurgeWatermark.KEY))
-                        .noneMatch(watermark ->
-                                PurgeWatermark.of(watermark).sites().isEmpty());
+                        .mapToObj(partition ->
+                                site.cluster().invariants().newestChosenRow(partition, PartitionMetadata.KEY))
+                        .noneMatch(metadata ->
+                                PartitionMetadata.of(metadata).sites().isEmpty());
     }
 
     boolean isSettled() {

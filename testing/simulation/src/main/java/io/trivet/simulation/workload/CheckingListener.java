@@ -5,7 +5,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.PartitionConfig;
 import java.util.Optional;
@@ -87,7 +87,7 @@ public class CheckingListener implements ConsensusListener {
         cluster.counters().doubts++;
         cluster.trace().add(() -> node + " doubts p" + partition + "/" + name(key));
         DamageLog damage = cluster.invariants().damage();
-        if (!damage.wasDamaged(key) && !damage.wasDamaged(PurgeWatermark.KEY)) {
+        if (!damage.wasDamaged(key) && !damage.wasDamaged(PartitionMetadata.KEY)) {
             cluster.invariants().report("invariant 12: " + node + " wrongly doubts p" + partition + "/" + name(key));
         }
     }
@@ -137,6 +137,6 @@ public class CheckingListener implements ConsensusListener {
     }
 
     private static String name(Bytes key) {
-        return key.equals(PurgeWatermark.KEY) ? "watermark" : key.toString();
+        return key.equals(PartitionMetadata.KEY) ? "watermark" : key.toString();
     }
 }

@@ -6,7 +6,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Intent;
 import io.trivet.core.data.OperationId;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.ClusterMap;
@@ -200,7 +200,7 @@ public final class Invariants {
     }
 
     private void recordChosen(Register register, Row row) {
-        if (register.partition != ClusterMap.MAP_PARTITION && !register.key.equals(PurgeWatermark.KEY)) {
+        if (register.partition != ClusterMap.MAP_PARTITION && !register.key.equals(PartitionMetadata.KEY)) {
             chosenRowCheck.apply(register.key, row).ifPresent(this::report);
         }
         if (!isPurged(register, row)) {
@@ -227,7 +227,7 @@ public final class Invariants {
         boolean lostTombstone = behind
                 && known.isEmpty()
                 && damage.wasDamaged(key)
-                && PurgeWatermark.of(newestChosenRow(partition, PurgeWatermark.KEY))
+                && PartitionMetadata.of(newestChosenRow(partition, PartitionMetadata.KEY))
                         .covers(chosen);
         if (behind && !lostTombstone) {
             report("invariant 2: the leader under " + ballot + " knows " + name(partition, key) + " as "
@@ -241,7 +241,7 @@ public final class Invariants {
         });
         boolean resurrected = known.isPresent()
                 && known.get().state().isPresent()
-                && !key.equals(PurgeWatermark.KEY)
+                && !key.equals(PartitionMetadata.KEY)
                 && purged.containsKey(register)
                 && !ballot.isBelow(purgedUnder.get(register))
                 && !known.get().state().etag().isAbove(purged.get(register));
@@ -286,7 +286,7 @@ public final class Invariants {
 
     /** Invariant 11: the chosen watermark covers the decisions of a purged row. */
     void onPurge(int partition, Ballot ballot, Bytes key, Row tombstone) {
-        OperationId covered = PurgeWatermark.of(newestChosenRow(partition, PurgeWatermark.KEY))
+        OperationId covered = PartitionMetadata.of(newestChosenRow(partition, PartitionMetadata.KEY))
                 .newestId();
         if (tombstone.state().transactions().decisions().newestId().isAbove(covered)) {
             report("invariant 11: " + name(partition, key) + " is purged with a decision above " + covered);
@@ -362,6 +362,6 @@ public final class Invariants {
     }
 
     private static String name(int partition, Bytes key) {
-        return "p" + partition + "/" + (key.equals(PurgeWatermark.KEY) ? "watermark" : key);
+        return "p" + partition + "/" + (key.equals(PartitionMetadata.KEY) ? "watermark" : key);
     }
 }

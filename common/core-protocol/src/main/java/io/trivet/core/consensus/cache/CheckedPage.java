@@ -7,7 +7,7 @@ import io.trivet.core.consensus.election.Witness;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.vertx.core.Future;
@@ -131,9 +131,9 @@ public final class CheckedPage {
             return loader.apply(key);
         }
         // The watermark may be in doubt itself, so it is loaded only if it matters.
-        Future<PurgeWatermark> purges =
-                other.isEmpty() ? cache.watermark() : Future.succeededFuture(PurgeWatermark.NONE);
-        return purges.compose(watermark -> proposer.witness().supports(own.map(Row::stamp), other, watermark)
+        Future<PartitionMetadata> purges =
+                other.isEmpty() ? cache.metadata() : Future.succeededFuture(PartitionMetadata.NONE);
+        return purges.compose(metadata -> proposer.witness().supports(own.map(Row::stamp), other, metadata)
                 ? Future.succeededFuture(own)
                 : loader.apply(key));
     }

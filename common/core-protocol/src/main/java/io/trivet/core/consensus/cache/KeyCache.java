@@ -9,7 +9,7 @@ import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.KeyInDoubtException;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -93,17 +93,17 @@ public final class KeyCache implements KeyQueue.Cache {
     }
 
     @Override
-    public Future<PurgeWatermark> watermark() {
-        KeyQueue queue = get(PurgeWatermark.KEY);
+    public Future<PartitionMetadata> metadata() {
+        KeyQueue queue = get(PartitionMetadata.KEY);
         ChosenRow chosen = queue.chosenRow();
         return chosen.isKnown()
-                ? Future.succeededFuture(PurgeWatermark.of(chosen.row()))
-                : queue.enqueue(queue::ensureKnown).map(known -> PurgeWatermark.of(chosen.row()));
+                ? Future.succeededFuture(PartitionMetadata.of(chosen.row()))
+                : queue.enqueue(queue::ensureKnown).map(known -> PartitionMetadata.of(chosen.row()));
     }
 
-    /** Succeeds once a watermark is chosen that the function leaves unchanged. */
-    public Future<Void> raiseWatermark(UnaryOperator<PurgeWatermark> raise) {
-        return get(PurgeWatermark.KEY).raiseWatermark(raise);
+    /** Succeeds once metadata is chosen that the function leaves unchanged. */
+    public Future<Void> updateMetadata(UnaryOperator<PartitionMetadata> raise) {
+        return get(PartitionMetadata.KEY).updateMetadata(raise);
     }
 
     /** Succeeds once each key has finished the tasks that it has now. It delays no other work. */
@@ -150,8 +150,8 @@ public final class KeyCache implements KeyQueue.Cache {
      * replica, and could otherwise serve a row that was never chosen (F7).
      */
     private boolean mayEvict(KeyQueue queue) {
-        boolean watermark = queue.key().equals(PurgeWatermark.KEY);
-        return !watermark && queue.isIdle() && (queue.chosenRow().isClean() || isInDoubt(queue.key()));
+        boolean isMetadata = queue.key().equals(PartitionMetadata.KEY);
+        return !isMetadata && queue.isIdle() && (queue.chosenRow().isClean() || isInDoubt(queue.key()));
     }
 
     private void onEvicted(KeyQueue queue) {

@@ -7,7 +7,7 @@ import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.consensus.protocol.TimeLimits;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.topology.PartitionConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -86,12 +86,12 @@ public final class Leadership {
     }
 
     /**
-     * Running tasks may need the watermark to finish, so it is exempt from a pause until they have. After that, the
+     * Running tasks may need the metadata to finish, so its key is exempt from a pause until they have. After that, the
      * ballot may be a new one that no replica has promised yet.
      */
     public boolean mayStartTask(Bytes key) {
         return phase == Phase.LEADING
-                || phase == Phase.PAUSED && key.equals(PurgeWatermark.KEY) && runningWork.hasTasks();
+                || phase == Phase.PAUSED && key.equals(PartitionMetadata.KEY) && runningWork.hasTasks();
     }
 
     /** Stops starting tasks and confirmations, and calls back when the running ones have finished. */

@@ -5,7 +5,7 @@ import io.trivet.core.consensus.protocol.ReplicaClient;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
@@ -38,15 +38,15 @@ public final class Witness {
      * Whether another voter's row fits the row of a verified leader. The voter may have missed recent writes. But if it
      * has no row at all, the leader's row may be back after a purge.
      */
-    public boolean supports(Optional<RowStamp> own, Optional<RowStamp> other, PurgeWatermark watermark) {
+    public boolean supports(Optional<RowStamp> own, Optional<RowStamp> other, PartitionMetadata metadata) {
         return other.isPresent()
                 ? own.isPresent() && !other.get().isAbove(own.get())
-                : own.filter(stamp -> wasOnAllVoters(stamp, watermark)).isEmpty();
+                : own.filter(stamp -> wasOnAllVoters(stamp, metadata)).isEmpty();
     }
 
     /** Whether a voter can lack a row with this stamp only through a purge or through damage (D2). */
-    public boolean wasOnAllVoters(RowStamp stamp, PurgeWatermark watermark) {
-        return !stamp.isAbove(watermark.highestStamp());
+    public boolean wasOnAllVoters(RowStamp stamp, PartitionMetadata metadata) {
+        return !stamp.isAbove(metadata.highestStamp());
     }
 
     /** False if the leader is the only voter. */

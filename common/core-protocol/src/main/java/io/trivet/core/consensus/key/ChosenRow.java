@@ -5,7 +5,7 @@ import io.trivet.core.consensus.protocol.OperationOutcome.Found;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Intent;
 import io.trivet.core.data.KeyState;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import java.util.Optional;
 
@@ -97,17 +97,17 @@ public final class ChosenRow {
         if (!known || intent().isEmpty() && next.intent().isEmpty() && sameHistory) {
             return false;
         }
-        KeyState before = state(PurgeWatermark.NONE);
+        KeyState before = state(PartitionMetadata.NONE);
         return before.etag().equals(next.etag()) && before.version() == next.version();
     }
 
     /** A key without a row inherits its state from the watermark. */
-    KeyState state(PurgeWatermark watermark) {
+    KeyState state(PartitionMetadata metadata) {
         return row.map(Row::state)
                 .orElseGet(() -> context.sharing()
-                        .of(watermark)
-                        .map(sharing -> sharing.inheritedBy(key, watermark))
-                        .orElse(watermark)
+                        .of(metadata)
+                        .map(sharing -> sharing.inheritedBy(key, metadata))
+                        .orElse(metadata)
                         .absentKeyState());
     }
 

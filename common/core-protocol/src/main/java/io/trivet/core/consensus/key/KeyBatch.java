@@ -10,7 +10,7 @@ import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Intent;
 import io.trivet.core.data.KeyState;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TransactionStep;
 import io.trivet.core.sharing.SharedKeyRules;
@@ -29,15 +29,15 @@ final class KeyBatch {
     private final Leadership leadership;
     private final FinishedOperations finished;
     private final WriteBatchApplier writes;
-    private final PurgeWatermark watermark;
+    private final PartitionMetadata metadata;
     private final ValueMemory memory;
     private final List<PendingOperation> operations = new ArrayList<>();
     private KeyState stateForReads;
 
-    KeyBatch(KeyContext context, Bytes key, ChosenRow before, PurgeWatermark watermark) {
+    KeyBatch(KeyContext context, Bytes key, ChosenRow before, PartitionMetadata metadata) {
         this.leadership = context.leadership();
         this.finished = context.finished();
-        Optional<SharedKeyRules> shared = context.sharing().of(watermark).flatMap(sharing -> sharing.key(key));
+        Optional<SharedKeyRules> shared = context.sharing().of(metadata).flatMap(sharing -> sharing.key(key));
         long step = shared.isEmpty()
                 ? before.step()
                 : Math.max(before.step(), shared.get().firstStep());
@@ -46,16 +46,16 @@ final class KeyBatch {
                 leadership.wallClockMillis(),
                 leadership.ballot(),
                 step,
-                before.state(watermark),
-                watermark.fencingFloor());
+                before.state(metadata),
+                metadata.fencingFloor());
         shared.ifPresent(writes::share);
         if (!SitePlan.isInternal(key)) {
             writes.limitGrowth(leadership.proposer().space().level());
         }
         if (shared.isEmpty()) {
-            context.historyRules().of(watermark).covering(key).ifPresent(writes::keepHistory);
+            context.historyRules().of(metadata).covering(key).ifPresent(writes::keepHistory);
         }
-        this.watermark = watermark;
+        this.metadata = metadata;
         this.memory = context.memory();
         this.stateForReads = writes.state();
     }
@@ -93,7 +93,7 @@ final class KeyBatch {
         boolean proposesTimes = leadership.env().client().hasFourthVersion();
         return hasNoRoomFor(step)
                 ? Rejected.because(Reason.OVERLOADED)
-                : new IntentApplier(writes, watermark.newestId(), finished::contains, proposesTimes)
+                : new IntentApplier(writes, metadata.newestId(), finished::contains, proposesTimes)
                         .apply(request.operation(), step);
     }
 

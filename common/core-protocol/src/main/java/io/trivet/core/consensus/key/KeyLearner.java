@@ -12,7 +12,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse.RowsOrUnreadable;
 import io.trivet.core.consensus.protocol.ReplicaResponse.StampOrUnreadable;
 import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.consensus.tracking.MissedWrites;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.WorkerSet;
@@ -88,7 +88,7 @@ final class KeyLearner {
                 .sendUntil(countIn(vote, vote::hasEnoughAnswers))
                 .compose(enough -> missingBytes > 0
                         ? retryWhenMemoryIsFree()
-                        : loadWatermark(vote)
+                        : loadMetadata(vote)
                                 .compose(loaded -> askRemainingIfDisputed(vote))
                                 .compose(asked -> missingBytes > 0 ? retryWhenMemoryIsFree() : decide(vote)));
     }
@@ -107,11 +107,11 @@ final class KeyLearner {
         };
     }
 
-    /** The watermark itself and the cluster map are never purged. */
-    private Future<Void> loadWatermark(RowVote vote) {
-        boolean purgeable = leadership.env().hasAcceptor() && !queue.key().equals(PurgeWatermark.KEY);
-        return purgeable && vote.needsWatermark()
-                ? cache.watermark().onSuccess(vote::setWatermark).mapEmpty()
+    /** The metadata itself and the cluster map are never purged. */
+    private Future<Void> loadMetadata(RowVote vote) {
+        boolean purgeable = leadership.env().hasAcceptor() && !queue.key().equals(PartitionMetadata.KEY);
+        return purgeable && vote.needsMetadata()
+                ? cache.metadata().onSuccess(vote::setMetadata).mapEmpty()
                 : Future.succeededFuture();
     }
 
@@ -126,7 +126,7 @@ final class KeyLearner {
         return newRead(remaining)
                 .withTimeout(leadership.timeLimits().repairMillis())
                 .sendUntil(countIn(vote, () -> vote.answered().containsAll(remaining)))
-                .transform(answeredOrLate -> loadWatermark(vote));
+                .transform(answeredOrLate -> loadMetadata(vote));
     }
 
     private Future<Void> decide(RowVote vote) {
@@ -170,13 +170,13 @@ final class KeyLearner {
         return queue.propose(row.withBallot(proposer.ballot()), "restamp");
     }
 
-    /** A key without any readable row is deleted. That is impossible for the watermark, which a tombstone needs. */
+    /** A key without any readable row is deleted. That is impossible for the metadata, which a tombstone needs. */
     private Future<Void> resolveIfAllowed(RowVote vote) {
         boolean allowed = leadership.resolvesDoubts() && vote.lacksOnlyUnreachableVoters();
         if (allowed && vote.newest().isPresent()) {
             return useNewestRow(vote);
         }
-        return allowed && !queue.key().equals(PurgeWatermark.KEY)
+        return allowed && !queue.key().equals(PartitionMetadata.KEY)
                 ? queue.overwriteOrphan()
                 : Future.failedFuture(
                         new KeyInDoubtException(queue.key(), vote.newest(), vote.lacksOnlyLeavingVoters()));

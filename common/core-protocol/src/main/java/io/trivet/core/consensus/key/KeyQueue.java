@@ -12,7 +12,7 @@ import io.trivet.core.data.Intent;
 import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.vertx.core.Future;
@@ -54,8 +54,8 @@ public final class KeyQueue {
         /** Accounts for a change in the size of the key's value. */
         void addBytes(long delta);
 
-        /** Returns the watermark of the key's partition, which has a queue of its own. */
-        Future<PurgeWatermark> watermark();
+        /** Returns the metadata of the key's partition, which has a queue of its own. */
+        Future<PartitionMetadata> metadata();
 
         /** Whether the last attempt to learn the key has ended with a {@link KeyInDoubtException}. */
         boolean isInDoubt(Bytes key);
@@ -189,11 +189,11 @@ public final class KeyQueue {
         batchQueued = false;
         if (!chosenRow.isKnown()) {
             // A new leader loads both rows at the same time.
-            cache.watermark();
+            cache.metadata();
         }
         return ensureKnown()
                 .compose(known -> context.largeLocks().turn(chosenRow.row()))
-                .compose(turn -> ended ? Future.failedFuture(ConsensusException.LEADERSHIP_ENDED) : cache.watermark())
+                .compose(turn -> ended ? Future.failedFuture(ConsensusException.LEADERSHIP_ENDED) : cache.metadata())
                 .compose(this::applyBatch)
                 .onFailure(this::onBatchFailed);
     }
@@ -207,8 +207,8 @@ public final class KeyQueue {
         }
     }
 
-    private Future<Void> applyBatch(PurgeWatermark watermark) {
-        KeyBatch batch = new KeyBatch(context, key, chosenRow, watermark);
+    private Future<Void> applyBatch(PartitionMetadata metadata) {
+        KeyBatch batch = new KeyBatch(context, key, chosenRow, metadata);
         inFlight = batch.operations();
         batch.takeFrom(waiting, leadership.settings().limits().recentIds());
         if (!waiting.isEmpty()) {
@@ -258,7 +258,7 @@ public final class KeyQueue {
     }
 
     private Row nextRow(KeyState.Content content) {
-        KeyState before = chosenRow.state(PurgeWatermark.NONE);
+        KeyState before = chosenRow.state(PartitionMetadata.NONE);
         RowStamp stamp = new RowStamp(leadership.ballot(), chosenRow.step() + 1);
         KeyClock clock = KeyClock.of(before.fencingNumber() + 1);
         long version = before.version() + 1;
@@ -299,23 +299,23 @@ public final class KeyQueue {
         if (chosenRow.row().isPresent()) {
             return propose(chosenRow.row().get().withBallot(leadership.ballot()), "restamp over an orphan");
         }
-        return cache.watermark().compose(watermark -> {
+        return cache.metadata().compose(metadata -> {
             RowStamp first = new RowStamp(leadership.ballot(), 1);
             return propose(
-                    new Row(first, chosenRow.state(watermark).withWrittenAt(leadership.wallClockMillis())),
+                    new Row(first, chosenRow.state(metadata).withWrittenAt(leadership.wallClockMillis())),
                     "tombstone over an orphan");
         });
     }
 
-    /** Replaces the watermark, if this is its queue. */
-    public Future<Void> raiseWatermark(UnaryOperator<PurgeWatermark> raise) {
+    /** Replaces the metadata of the partition, if this is its queue. */
+    public Future<Void> updateMetadata(UnaryOperator<PartitionMetadata> raise) {
         return enqueue(() -> ensureKnown().compose(known -> {
-            PurgeWatermark present = PurgeWatermark.of(chosenRow.row());
-            PurgeWatermark raised = raise.apply(present);
+            PartitionMetadata present = PartitionMetadata.of(chosenRow.row());
+            PartitionMetadata raised = raise.apply(present);
             RowStamp next = new RowStamp(leadership.ballot(), chosenRow.step() + 1);
             return raised.equals(present)
                     ? Future.succeededFuture()
-                    : propose(new Row(next, raised.toState(leadership.wallClockMillis())), "purge watermark");
+                    : propose(new Row(next, raised.toState(leadership.wallClockMillis())), "partition metadata");
         }));
     }
 

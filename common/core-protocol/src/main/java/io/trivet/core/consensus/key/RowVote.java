@@ -2,7 +2,7 @@ package io.trivet.core.consensus.key;
 
 import io.trivet.core.consensus.election.Proposer;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.Quorum;
 import io.trivet.core.topology.WorkerSet;
@@ -34,7 +34,7 @@ final class RowVote {
     private final boolean ownRowIsChosen;
     private final Map<Integer, Optional<Row>> rows = new TreeMap<>();
     private WorkerSet answered = WorkerSet.empty();
-    private PurgeWatermark watermark = PurgeWatermark.NONE;
+    private PartitionMetadata metadata = PartitionMetadata.NONE;
 
     /** @param ownRowIsChosen whether the leader's own replica stores the chosen row, unless it is damaged */
     RowVote(Proposer proposer, boolean ownRowIsChosen) {
@@ -58,12 +58,12 @@ final class RowVote {
     }
 
     /** Only the watermark tells whether a voter without a row has missed a write, or has purged the key. */
-    boolean needsWatermark() {
+    boolean needsMetadata() {
         return newest().isPresent() && (!votersWithoutRow().isEmpty() || reliesOnOwnRow() && ownRow().isEmpty());
     }
 
-    void setWatermark(PurgeWatermark chosen) {
-        watermark = chosen;
+    void setMetadata(PartitionMetadata chosen) {
+        metadata = chosen;
     }
 
     Verdict verdict() {
@@ -92,7 +92,7 @@ final class RowVote {
     }
 
     private boolean supportsOwnRow(Optional<Row> other) {
-        return proposer.witness().supports(ownRow().map(Row::stamp), other.map(Row::stamp), watermark)
+        return proposer.witness().supports(ownRow().map(Row::stamp), other.map(Row::stamp), metadata)
                 || ownRow().isEmpty() && isSameAsAbsent(other);
     }
 
@@ -103,7 +103,7 @@ final class RowVote {
     /** All voters have had a row this old. So either a voter has lost it, or the row is back after its purge (D2). */
     private boolean mayBePurged() {
         return !votersWithoutRow().isEmpty()
-                && newest().filter(row -> proposer.witness().wasOnAllVoters(row.stamp(), watermark))
+                && newest().filter(row -> proposer.witness().wasOnAllVoters(row.stamp(), metadata))
                         .isPresent();
     }
 
@@ -111,17 +111,17 @@ final class RowVote {
         return mayBePurged()
                 && !isMajority(votersWithoutRow())
                 && replicasWith(Optional::isPresent).size() == 1
-                && newest().filter(watermark::covers).isEmpty();
+                && newest().filter(metadata::covers).isEmpty();
     }
 
     /** A purge is sent only once, so even a majority can keep the tombstone. */
     private boolean hasOnlyMissedAPurge() {
-        return rows.values().stream().flatMap(Optional::stream).allMatch(watermark::covers);
+        return rows.values().stream().flatMap(Optional::stream).allMatch(metadata::covers);
     }
 
     /** Other sites may still need the tombstone of a shared key. */
     private boolean isSameAsAbsent(Optional<Row> row) {
-        return row.filter(watermark::covers)
+        return row.filter(metadata::covers)
                 .filter(tombstone -> tombstone.state().clock().shared().isEmpty())
                 .isPresent();
     }
@@ -133,7 +133,7 @@ final class RowVote {
             boolean agree = replicasStoring(rows.get(opponents().get(0))).containsAll(opponents());
             return agree ? WorkerSet.of(self) : WorkerSet.empty();
         }
-        if (!mayBePurged() || isTied() || newest().filter(watermark::covers).isPresent()) {
+        if (!mayBePurged() || isTied() || newest().filter(metadata::covers).isPresent()) {
             return WorkerSet.empty();
         }
         return isMajority(votersWithoutRow()) ? replicasWith(Optional::isPresent) : votersWithoutRow();

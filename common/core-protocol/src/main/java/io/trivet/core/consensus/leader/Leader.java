@@ -21,8 +21,8 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Precondition;
-import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.history.HistoryRules;
 import io.trivet.core.sharing.PartitionSharing;
 import io.trivet.core.sharing.SharingCache;
@@ -111,8 +111,8 @@ public final class Leader {
     }
 
     /** Returns empty unless this cluster is a linked site. */
-    public Optional<PartitionSharing> sharing(PurgeWatermark watermark) {
-        return sharing.of(watermark);
+    public Optional<PartitionSharing> sharing(PartitionMetadata metadata) {
+        return sharing.of(metadata);
     }
 
     /** Returns how many keys await repair, summed over the replicas. */

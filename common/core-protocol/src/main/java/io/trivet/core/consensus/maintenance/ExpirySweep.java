@@ -10,7 +10,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse.RowSummary;
 import io.trivet.core.consensus.tracking.SentKeyFilter;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.KeyState;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.sharing.SharingCache;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -96,7 +96,7 @@ final class ExpirySweep {
         List<RowSummary> tombstones = new ArrayList<>();
         for (RowSummary stored : page) {
             // A row with an intent neither expires nor is purged (T2).
-            if (stored.key().equals(PurgeWatermark.KEY) || stored.dueAt() == KeyState.INTENT_DUE_AT) {
+            if (stored.key().equals(PartitionMetadata.KEY) || stored.dueAt() == KeyState.INTENT_DUE_AT) {
                 continue;
             }
             (stored.tombstone() ? tombstones : expired).add(stored);

@@ -92,8 +92,8 @@ final class KeyRepair {
         int self = leadership.env().self();
         boolean isAhead = known.isBelow(rows.first());
         Row newer = (isAhead ? rows.first() : known.row()).orElseThrow();
-        return cache.watermark().compose(watermark -> {
-            if (watermark.covers(newer)) {
+        return cache.metadata().compose(metadata -> {
+            if (metadata.covers(newer)) {
                 return Future.succeededFuture(false);
             }
             return worker == self ? Future.succeededFuture(true) : isSettled(isAhead ? worker : self, queue.key());

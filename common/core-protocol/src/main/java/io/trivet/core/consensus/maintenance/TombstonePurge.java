@@ -12,7 +12,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse.RowsOrUnreadable;
 import io.trivet.core.consensus.tracking.SentKeyFilter;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.sharing.SharedKeyRules;
@@ -28,7 +28,7 @@ import java.util.Optional;
  * <ol>
  *   <li>Check that any delayed write of the key has a lower ballot than the leader's.
  *   <li>Check that every replica has promised the leader's ballot and stores exactly this tombstone.
- *   <li>Raise the {@link PurgeWatermark} to cover the tombstone.
+ *   <li>Raise the {@link PartitionMetadata} to cover the tombstone.
  *   <li>Tell all replicas to remove the tombstone. If one misses the request, it keeps a harmless orphan.
  * </ol>
  */
@@ -70,8 +70,8 @@ final class TombstonePurge {
     Future<Void> run() {
         return queue.enqueue(() -> queue.ensureKnown()
                 .compose(known ->
-                        isStillPurgeable() ? cache.watermark() : postpone("the row or ballot does not allow it"))
-                .compose(watermark -> hasIdFromTheFuture(watermark) || isStillNeeded(watermark)
+                        isStillPurgeable() ? cache.metadata() : postpone("the row or ballot does not allow it"))
+                .compose(metadata -> hasIdFromTheFuture(metadata) || isStillNeeded(metadata)
                         ? postpone("it has an id from the future or a history, or other sites may lack it")
                         : readAllReplicas(true))
                 .compose(all -> raiseWatermark(chosenRow.row().orElseThrow()))
@@ -86,14 +86,14 @@ final class TombstonePurge {
         return same && !proposer.hasEnded() && isAllowed(leadership.ballot(), sentKeys, queue.key(), stamp);
     }
 
-    private boolean isStillNeeded(PurgeWatermark watermark) {
+    private boolean isStillNeeded(PartitionMetadata metadata) {
         Row tombstone = chosenRow.row().orElseThrow();
         if (!tombstone.state().history().isEmpty()) {
             // Only the oldest version is due. The purge must wait until batches have dropped all of them (H6).
             queue.expire();
             return true;
         }
-        Optional<SharedKeyRules> shared = sharingCache.of(watermark).flatMap(sharing -> sharing.key(queue.key()));
+        Optional<SharedKeyRules> shared = sharingCache.of(metadata).flatMap(sharing -> sharing.key(queue.key()));
         // A site that has become the home must remove the expired version that it has hidden.
         if (shared.flatMap(key -> key.expire(tombstone.state(), leadership.wallClockMillis()))
                 .isPresent()) {
@@ -106,10 +106,10 @@ final class TombstonePurge {
      * All new keys of the partition would inherit such an id, and reject correct ids as too old. But if wrong clocks
      * have left the watermark far ahead, they do so already, and waiting would stop all purges.
      */
-    private boolean hasIdFromTheFuture(PurgeWatermark watermark) {
+    private boolean hasIdFromTheFuture(PartitionMetadata metadata) {
         long now = leadership.wallClockMillis();
         long horizonMillis = leadership.settings().times().retention().retryHorizonMillis();
-        boolean isWatermarkAhead = watermark.newestId().timeMillis() > now + horizonMillis;
+        boolean isWatermarkAhead = metadata.newestId().timeMillis() > now + horizonMillis;
         return !isWatermarkAhead
                 && chosenRow.row().orElseThrow().state().newestId().timeMillis() > now;
     }
@@ -172,10 +172,10 @@ final class TombstonePurge {
 
     private Future<Void> raiseWatermark(Row tombstone) {
         // The watermark must cover the tombstone's operation ids first. Otherwise a retry could be applied twice (F13).
-        return cache.raiseWatermark(watermark -> sharingCache
-                .of(watermark)
-                .map(sharing -> sharing.covering(watermark, queue.key(), tombstone))
-                .orElseGet(() -> watermark.covering(tombstone)));
+        return cache.updateMetadata(metadata -> sharingCache
+                .of(metadata)
+                .map(sharing -> sharing.covering(metadata, queue.key(), tombstone))
+                .orElseGet(() -> metadata.covering(tombstone)));
     }
 
     private Future<Void> purge() {

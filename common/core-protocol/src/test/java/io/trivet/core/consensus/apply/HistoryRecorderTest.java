@@ -12,8 +12,8 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.OperationId;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Precondition;
-import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowCodec;
 import io.trivet.core.data.RowStamp;
@@ -39,7 +39,7 @@ class HistoryRecorderTest {
     private static final HistoryRule RULE = new HistoryRule(Bytes.EMPTY, 4, AGE, 0, AGE);
     private static final UUID LEASE = new UUID(0, 1);
 
-    private Row row = new Row(RowStamp.NONE, PurgeWatermark.NONE.absentKeyState());
+    private Row row = new Row(RowStamp.NONE, PartitionMetadata.NONE.absentKeyState());
     private boolean keeps = true;
     private DiskLevel disks = DiskLevel.OK;
     private long now = ConsensusFixtures.WALL_CLOCK;

@@ -16,8 +16,8 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.OperationId;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Precondition;
-import io.trivet.core.data.PurgeWatermark;
 import io.trivet.core.data.Row;
 import io.vertx.core.Future;
 import java.util.Map;
@@ -52,7 +52,7 @@ final class ExpirySweepTest {
 
         @Override
         public void onProposed(int partition, Bytes key, Row row, String reason) {
-            watermarkWrites += key.equals(PurgeWatermark.KEY) ? 1 : 0;
+            watermarkWrites += key.equals(PartitionMetadata.KEY) ? 1 : 0;
         }
     }
 

@@ -73,7 +73,7 @@ class IntentTest {
     @Test
     void aCommitHasATimeOnlyAfterTheFinalization() {
         send(put("1"));
-        leader().cache().raiseWatermark(new HistoryRules(1, List.of(HistoryRule.DEFAULT))::installIn);
+        leader().cache().updateMetadata(new HistoryRules(1, List.of(HistoryRule.DEFAULT))::installIn);
         cluster.scheduler.advance(1);
         Observed other = (Observed) claim("other", put("2"));
         cluster.finalized = false;

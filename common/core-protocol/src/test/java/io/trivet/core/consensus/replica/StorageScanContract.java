@@ -19,7 +19,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.Write;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowDigest;
 import io.trivet.core.data.TestRows;
@@ -64,9 +64,11 @@ public abstract class StorageScanContract extends StorageContract {
     @Test
     void keysComeInTheOrderOfUnsignedBytes() {
         List<Bytes> keys = List.of(
-                PurgeWatermark.KEY, Bytes.of(new byte[] {0}), Bytes.utf8("a"), Bytes.utf8("aa"), Bytes.of(new byte[] {
-                    (byte) 0x80
-                }));
+                PartitionMetadata.KEY,
+                Bytes.of(new byte[] {0}),
+                Bytes.utf8("a"),
+                Bytes.utf8("aa"),
+                Bytes.of(new byte[] {(byte) 0x80}));
         for (int at : List.of(4, 2, 0, 3, 1)) {
             commit(new Row.Entry(keys.get(at), entry("x", 1, 1, "v").row()));
         }

@@ -3,11 +3,12 @@ package io.trivet.core.data;
 import java.util.Optional;
 
 /**
- * The newest operation id, highest fencing number and highest stamp among all purged keys of a partition.
+ * The state that belongs to a whole partition. It is replicated as an ordinary row under the empty key, which clients
+ * cannot use.
  *
- * <p>Purging a tombstone also removes its operation ids, so a delayed retry could be applied twice (F13). To prevent
- * that, every new row inherits the watermark (R1). The watermark is replicated as an ordinary row under the empty key,
- * which clients cannot use.
+ * <p>The first three components are the <em>purge watermark</em>: the newest operation id, highest fencing number and
+ * highest stamp among all purged keys. Purging a tombstone also removes its operation ids, so a delayed retry could be
+ * applied twice (F13). To prevent that, every new row inherits the watermark (R1).
  *
  * @param highestStamp shows whether a watcher may have missed a tombstone; stored in the row's ETag field
  * @param fencingFloor every write gets a fencing number above it. A restore raises it. It is stored in the row's
@@ -15,7 +16,7 @@ import java.util.Optional;
  * @param sites the plan and the receipts of a linked site; stored as the row's value, and empty without a plan
  * @param historyRules the prefixes whose keys keep a history (H1); stored as the row's history
  */
-public record PurgeWatermark(
+public record PartitionMetadata(
         OperationId newestId,
         long fencingNumber,
         RowStamp highestStamp,
@@ -23,11 +24,11 @@ public record PurgeWatermark(
         Bytes sites,
         Bytes historyRules) {
     public static final Bytes KEY = Bytes.EMPTY;
-    public static final PurgeWatermark NONE =
-            new PurgeWatermark(OperationId.NONE, 0, RowStamp.NONE, 0, Bytes.EMPTY, Bytes.EMPTY);
+    public static final PartitionMetadata NONE =
+            new PartitionMetadata(OperationId.NONE, 0, RowStamp.NONE, 0, Bytes.EMPTY, Bytes.EMPTY);
 
-    public static PurgeWatermark of(Optional<Row> row) {
-        return row.map(r -> new PurgeWatermark(
+    public static PartitionMetadata of(Optional<Row> row) {
+        return row.map(r -> new PartitionMetadata(
                         r.state().recent().newestDroppedId(),
                         r.state().fencingNumber(),
                         r.state().etag(),
@@ -37,10 +38,10 @@ public record PurgeWatermark(
                 .orElse(NONE);
     }
 
-    /** Returns the watermark that must be chosen before this tombstone is purged. */
-    public PurgeWatermark covering(Row tombstone) {
+    /** Returns the metadata that must be chosen before this tombstone is purged. */
+    public PartitionMetadata covering(Row tombstone) {
         KeyState state = tombstone.state();
-        return new PurgeWatermark(
+        return new PartitionMetadata(
                 OperationId.max(newestId, state.newestId()),
                 Math.max(fencingNumber, state.fencingNumber()),
                 RowStamp.max(tombstone.stamp(), highestStamp),
@@ -51,7 +52,7 @@ public record PurgeWatermark(
 
     /** Whether this row is a tombstone that may have been purged. Such a row holds nothing that could be lost. */
     public boolean covers(Row row) {
-        PurgeWatermark raised = covering(row);
+        PartitionMetadata raised = covering(row);
         // A linked site keeps the fencing numbers of some keys in its own field.
         return row.isTombstone()
                 && row.state().intent().isEmpty()
@@ -59,21 +60,21 @@ public record PurgeWatermark(
                 && equals(sites.isEmpty() ? raised : raised.withFencingNumber(fencingNumber));
     }
 
-    public PurgeWatermark withFencingFloorAtLeast(long floor) {
-        return new PurgeWatermark(
+    public PartitionMetadata withFencingFloorAtLeast(long floor) {
+        return new PartitionMetadata(
                 newestId, fencingNumber, highestStamp, Math.max(fencingFloor, floor), sites, historyRules);
     }
 
-    public PurgeWatermark withFencingNumber(long other) {
-        return new PurgeWatermark(newestId, other, highestStamp, fencingFloor, sites, historyRules);
+    public PartitionMetadata withFencingNumber(long other) {
+        return new PartitionMetadata(newestId, other, highestStamp, fencingFloor, sites, historyRules);
     }
 
-    public PurgeWatermark withSites(Bytes other) {
-        return new PurgeWatermark(newestId, fencingNumber, highestStamp, fencingFloor, other, historyRules);
+    public PartitionMetadata withSites(Bytes other) {
+        return new PartitionMetadata(newestId, fencingNumber, highestStamp, fencingFloor, other, historyRules);
     }
 
-    public PurgeWatermark withHistoryRules(Bytes other) {
-        return new PurgeWatermark(newestId, fencingNumber, highestStamp, fencingFloor, sites, other);
+    public PartitionMetadata withHistoryRules(Bytes other) {
+        return new PartitionMetadata(newestId, fencingNumber, highestStamp, fencingFloor, sites, other);
     }
 
     public KeyState toState(long wallClockMillis) {

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class PurgeWatermarkTest {
+class PartitionMetadataTest {
     private static final OperationId ID = OperationId.of(50, 0, 0);
     private static final KeyClock CLOCK = KeyClock.of(2);
-    private static final PurgeWatermark WATERMARK =
-            new PurgeWatermark(ID, 2, new RowStamp(Ballot.of(1, 1, 1), 9), 77, Bytes.utf8("sites"), Bytes.EMPTY);
+    private static final PartitionMetadata METADATA =
+            new PartitionMetadata(ID, 2, new RowStamp(Ballot.of(1, 1, 1), 9), 77, Bytes.utf8("sites"), Bytes.EMPTY);
     private static final RowStamp STAMP = new RowStamp(Ballot.of(1, 2, 3), 4);
 
     private static Row tombstone(RecentOperations recent, KeyClock clock) {
@@ -26,13 +26,13 @@ class PurgeWatermarkTest {
 
     @Test
     void isEmptyWithoutARow() {
-        assertEquals(PurgeWatermark.NONE, PurgeWatermark.of(Optional.empty()));
+        assertEquals(PartitionMetadata.NONE, PartitionMetadata.of(Optional.empty()));
     }
 
     @Test
     void roundTripsThroughARow() {
-        KeyState state = WATERMARK.toState(1_000);
-        assertEquals(WATERMARK, PurgeWatermark.of(Optional.of(new Row(STAMP, state))));
+        KeyState state = METADATA.toState(1_000);
+        assertEquals(METADATA, PartitionMetadata.of(Optional.of(new Row(STAMP, state))));
         assertFalse(new Row(STAMP, state).isTombstone(), "a tombstone would be purged");
         assertFalse(state.isExpired(Long.MAX_VALUE - 1));
     }
@@ -44,7 +44,7 @@ class PurgeWatermarkTest {
                 .withTransactions(new IntentAndDecisions(Optional.empty(), recent(70, 60)));
         assertEquals(
                 OperationId.of(70, 0, 0),
-                WATERMARK.covering(new Row(STAMP, state)).newestId());
+                METADATA.covering(new Row(STAMP, state)).newestId());
     }
 
     @Test
@@ -55,7 +55,7 @@ class PurgeWatermarkTest {
     }
 
     private static OperationId covering(RecentOperations recent) {
-        return WATERMARK.covering(tombstone(recent, CLOCK)).newestId();
+        return METADATA.covering(tombstone(recent, CLOCK)).newestId();
     }
 
     @Test
@@ -63,14 +63,12 @@ class PurgeWatermarkTest {
         KeyClock later = KeyClock.of(3);
         assertEquals(
                 later,
-                WATERMARK
-                        .covering(tombstone(RecentOperations.NONE, later))
+                METADATA.covering(tombstone(RecentOperations.NONE, later))
                         .absentKeyState()
                         .clock());
         assertEquals(
                 CLOCK,
-                WATERMARK
-                        .covering(tombstone(RecentOperations.NONE, KeyClock.NONE))
+                METADATA.covering(tombstone(RecentOperations.NONE, KeyClock.NONE))
                         .absentKeyState()
                         .clock());
     }
@@ -78,14 +76,14 @@ class PurgeWatermarkTest {
     @Test
     void coversTheStampOfAPurgedRow() {
         Row purged = tombstone(RecentOperations.NONE, CLOCK);
-        assertEquals(STAMP, WATERMARK.covering(purged).highestStamp());
-        PurgeWatermark higher = WATERMARK.covering(purged.withBallot(Ballot.of(2, 1, 1)));
+        assertEquals(STAMP, METADATA.covering(purged).highestStamp());
+        PartitionMetadata higher = METADATA.covering(purged.withBallot(Ballot.of(2, 1, 1)));
         assertEquals(higher, higher.covering(purged), "it is never lowered");
     }
 
     @Test
     void anAbsentKeyInheritsTheWatermark() {
-        KeyState absent = WATERMARK.absentKeyState();
+        KeyState absent = METADATA.absentKeyState();
         assertFalse(absent.isPresent());
         assertEquals(0, absent.version());
         assertEquals(CLOCK, absent.clock());

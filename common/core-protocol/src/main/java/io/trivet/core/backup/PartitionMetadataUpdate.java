@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** Has the leader of every partition change its purge watermark. */
-public record WatermarkUpdate(BackupTransport transport, Scheduler scheduler, BackupSettings settings, int partitions) {
+/** Has the leader of every partition change its metadata. */
+public record PartitionMetadataUpdate(
+        BackupTransport transport, Scheduler scheduler, BackupSettings settings, int partitions) {
     private static final UUID NO_BACKUP = new UUID(0, 0);
 
     /** After a failure, only some partitions may have run the step. You can repeat it. */
