@@ -101,12 +101,18 @@ public record BackupLocation(BackupFolder folder, String name) {
      * @param notes is told which files were deleted, and which were left alone
      */
     public void deleteOlderBackups(BackupHeader own, int keep, Consumer<String> notes) throws IOException {
-        List<String> older = backups(Pattern.quote(ending(own.prefix())))
+        List<String> others = backups(Pattern.quote(ending(own.prefix())))
                 .filter(other -> !other.equals(name) && isOfCluster(other, own.clusterId(), notes))
-                // Otherwise two backups that finish together could delete each other.
+                .toList();
+        // Otherwise two backups that finish together could delete each other.
+        List<String> older = others.stream()
                 .filter(other -> other.compareTo(name) < 0)
                 .skip(keep - 1)
                 .toList();
+        others.stream()
+                .filter(other -> other.compareTo(name) > 0)
+                .forEach(newer -> notes.accept("Kept " + folder.pathOf(newer)
+                        + " without counting it, because its date is later than this backup's."));
         for (String other : older) {
             folder.delete(other);
             notes.accept("Deleted " + folder.pathOf(other) + ".");

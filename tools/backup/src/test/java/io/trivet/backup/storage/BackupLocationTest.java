@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackupLocationTest {
+    private static final String BECAUSE_LATER = " without counting it, because its date is later than this backup's.";
+
     private final List<String> notes = new ArrayList<>();
 
     @TempDir
@@ -55,9 +57,9 @@ class BackupLocationTest {
         backup(2, "a-");
         BackupLocation older = backup(3, "a/");
         BackupLocation overtaken = backup(4, "a/");
-        backup(5, "a/");
+        BackupLocation newer = backup(5, "a/");
         overtaken.deleteOlderBackups(header("ours", 4, "a/"), 1, notes::add);
-        assertEquals(List.of("Deleted " + older + "."), notes);
+        assertEquals(List.of("Kept " + newer + BECAUSE_LATER, "Deleted " + older + "."), notes);
         assertEquals(5, folder().folder().list().size());
     }
 
@@ -101,7 +103,7 @@ class BackupLocationTest {
         BackupLocation oldest = backup(1, "");
         backup(2, "");
         backup(3, "").deleteOlderBackups(header("ours", 3, ""), 2, notes::add);
-        assertEquals(List.of("Deleted " + oldest + "."), notes);
+        assertEquals(List.of("Kept " + future + BECAUSE_LATER, "Deleted " + oldest + "."), notes);
         assertThrows(IOException.class, () -> folder().newestFile(""));
     }
 
