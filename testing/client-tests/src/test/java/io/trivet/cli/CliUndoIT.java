@@ -177,7 +177,7 @@ class CliUndoIT {
     void halfATransactionNeedsForce() {
         String time = now();
         trivet("txn put ~/limit 10 put ~/b 1 delete ~/absent").exits(0);
-        assertSays(trivet("undo ~/b").exits(5), "A transaction wrote 2 keys, but the undo covers only 1");
+        assertSays(trivet("undo ~/b").exits(5), "covers only 1 of them. It leaves out a key that was written together");
         assertEquals(List.of(), client.planUndo(prefix, true, time).await().warnings());
         UndoPlan half =
                 client.planUndo(prefix + "b", false, null).await().onlyWrites().inBatches();

@@ -91,8 +91,7 @@ record HistoryRequests(CallDispatcher dispatcher, Future<Problem> abortedBy) {
         }
         keysByTransaction.forEach((transaction, keys) -> {
             if (keys.size() < transaction.getInteger("writes")) {
-                obstacles.add("A transaction wrote %s keys, but the undo covers only %s of them, such as '%s'."
-                        .formatted(transaction.getInteger("writes"), keys.size(), keys.get(0)));
+                obstacles.add(describeSplit(transaction, keys, found));
             }
         });
         if (pages.stream().anyMatch(page -> page.getBoolean("time_unclear", false))) {
@@ -102,6 +101,19 @@ record HistoryRequests(CallDispatcher dispatcher, Future<Problem> abortedBy) {
         boolean atomic = steps.stream().filter(UndoPlan.Step::isWrite).count() <= MAX_TRANSACTION_WRITES;
         return new UndoPlan(
                 Optional.ofNullable(to), List.copyOf(steps), atomic, List.copyOf(warnings), !obstacles.isEmpty());
+    }
+
+    /** A history does not list the other keys of a transaction, so only a step can name a key that is left out. */
+    private static String describeSplit(JsonObject transaction, List<String> covered, List<JsonObject> steps) {
+        String leftOut = steps.stream()
+                .filter(step -> step.getJsonArray("transactions").stream().anyMatch(transaction::equals))
+                .map(step -> step.getString("key"))
+                .filter(key -> !covered.contains(key))
+                .findFirst()
+                .map(key -> "'" + key + "'")
+                .orElse("a key that was written together with '" + covered.get(0) + "'");
+        return "A transaction wrote %s keys, but the undo covers only %s of them. It leaves out %s."
+                .formatted(transaction.getInteger("writes"), covered.size(), leftOut);
     }
 
     private static UndoPlan.Step stepOf(JsonObject json) {

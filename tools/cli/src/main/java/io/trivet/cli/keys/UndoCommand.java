@@ -58,10 +58,13 @@ public final class UndoCommand extends KeyCommands.OnKey {
                     CliFailure.NOT_DONE,
                     "Nothing was changed. " + (prefix ? "To undo the rest, add --skip-unknown." : "Restore a backup."));
         } else if (plan.needsForce() && !force) {
+            String advice = prefix
+                    ? "Choose another prefix or time"
+                    : "Use --prefix and --to to cover all keys of a transaction";
             throw new CliFailure(
                     CliFailure.NOT_DONE,
-                    "This undo may give a state that never existed. Nothing was changed."
-                            + " Choose another prefix or time, or add --force.");
+                    "This undo may give a state that never existed. Nothing was changed. " + advice
+                            + ", or add --force.");
         }
         plan.skipped().forEach(skipped -> streams.tell("Skipped, so not undone: " + PrintableText.line(skipped)));
         List<String> left = apply(plan.onlyWrites().forced());
