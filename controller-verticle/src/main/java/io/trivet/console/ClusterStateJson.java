@@ -2,7 +2,6 @@ package io.trivet.console;
 
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.topology.ClusterMap;
-import io.trivet.core.topology.DiskLevel;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.NodeStatus;
@@ -12,6 +11,7 @@ import io.trivet.http.endpoint.ClusterEndpoints;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -21,15 +21,20 @@ final class ClusterStateJson {
     private static final int LATENCY_STEP_MICROS = 100;
     private static final int NO_LEADER = -1;
 
+    /** These fields change often, and each change would send all nodes to the page again. */
+    private static final List<String> UNSHOWN_FIELDS =
+            List.of("heartbeat_age_ms", "bytes", "verified_count", "map_version");
+
     private final ClusterInfo cluster;
 
     ClusterStateJson(ClusterInfo cluster) {
         this.cluster = cluster;
     }
 
-    JsonObject cluster() {
+    /** @param nodes the result of {@link #nodes}, which has all facts that the verdict needs */
+    JsonObject cluster(JsonArray nodes) {
         RebalanceProgress progress = cluster.progress();
-        JsonArray nodes = ClusterEndpoints.toJsonArray(cluster.nodes(), cluster);
+
         JsonObject json = new JsonObject()
                 .put("self", cluster.self().node().name())
                 .put("moving", progress.moving())
@@ -50,28 +55,19 @@ final class ClusterStateJson {
                 .sorted(Comparator.comparing((NodeStatus node) -> node.role())
                         .thenComparing(node -> node.node().name().length())
                         .thenComparing(node -> node.node().name()))
-                .map(this::node)
+                .map(node -> node(node).getMap())
                 .collect(Collectors.toList()));
     }
 
+    /** Extends the JSON of {@code GET /v1/cluster}, which lacks the database of a starting worker. */
     private JsonObject node(NodeStatus node) {
-        JsonObject json = new JsonObject()
-                .put("name", node.node().name())
-                .put("role", node.role().name().toLowerCase(Locale.ROOT))
-                .put("controller", node.runsController())
-                .put("health", node.health().name().toLowerCase(Locale.ROOT))
-                .put("url", node.node().url())
-                .put("version", node.node().release().name());
+        JsonObject json = ClusterEndpoints.toJson(node, cluster.map())
+                .put("health", node.health().name().toLowerCase(Locale.ROOT));
+        UNSHOWN_FIELDS.forEach(json::remove);
         if (node.role() == Role.WORKER) {
             json.put("state", node.state().name().toLowerCase(Locale.ROOT))
                     .put("database", node.stats().database())
-                    .put("commit_micros", node.stats().commitMicros() / LATENCY_STEP_MICROS * LATENCY_STEP_MICROS)
-                    .put("keys", node.stats().keys())
-                    .put("leader_count", node.stats().leaderCount())
-                    .put("keys_to_repair", node.stats().keysToRepair());
-            if (node.disk() != DiskLevel.OK) {
-                json.put("disk", node.disk().label());
-            }
+                    .put("commit_micros", node.stats().commitMicros() / LATENCY_STEP_MICROS * LATENCY_STEP_MICROS);
             workerInMap(node.node())
                     .ifPresent(worker -> json.put("number", worker.number()).put("membership", membership(worker)));
         }

@@ -15,6 +15,7 @@ import io.trivet.server.GatewayServer;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -98,8 +99,9 @@ public final class Console {
 
     private void publishClusterState() {
         updates.publishState("timeline", eventLog.toJson().encode());
-        updates.publishState("cluster", stateJson.cluster().encode());
-        updates.publishState("nodes", stateJson.nodes().encode());
+        JsonArray nodes = stateJson.nodes();
+        updates.publishState("cluster", stateJson.cluster(nodes).encode());
+        updates.publishState("nodes", nodes.encode());
         updates.publishState("partitions", stateJson.partitions().encode());
     }
 

@@ -1,6 +1,7 @@
 package io.trivet.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.api.ClusterVerdict;
@@ -71,7 +72,8 @@ final class ClusterStateJsonTest {
         DamageReport damage = new DamageReport(2, 1, 0);
         NodeStatus status = new NodeStatus(
                 node, Role.WORKER, NodeHealth.UP, 0, Stats.UNKNOWN, false, false, "slow", DiskLevel.OK, damage);
-        JsonObject json = new ClusterStateJson(new SingleNodeCluster(status)).cluster();
+        ClusterStateJson state = new ClusterStateJson(new SingleNodeCluster(status));
+        JsonObject json = state.cluster(state.nodes());
         ClusterVerdict verdict = ClusterVerdict.of(new JsonObject(json.encode()).getMap());
         assertEquals("damaged", verdict.health());
         assertEquals("avoids leading, because slow", verdict.findings().get(0).summary());
@@ -84,6 +86,8 @@ final class ClusterStateJsonTest {
         JsonObject starting = nodeJson(OptionalInt.empty(), "waiting for the lineage check");
         assertEquals("starting", starting.getString("state"));
         assertEquals(1, starting.getInteger("number"));
+        assertEquals("waiting for the lineage check", starting.getString("database"));
+        assertFalse(starting.containsKey("heartbeat_age_ms"));
     }
 
     @Test

@@ -27,6 +27,10 @@ public record ClusterVerdict(String health, int underReplicated, List<Finding> f
         public boolean isDamage() {
             return kind.equals("damage");
         }
+
+        private boolean isLastingDamage() {
+            return isDamage() && needsOperator;
+        }
     }
 
     /** Takes the same JSON as {@link ClusterStatus#of}. */
@@ -55,7 +59,7 @@ public record ClusterVerdict(String health, int underReplicated, List<Finding> f
         String health = "healthy";
         if (cluster.partitions().unavailable() > 0) {
             health = "unavailable";
-        } else if (findings.stream().anyMatch(finding -> finding.isDamage() && finding.needsOperator)) {
+        } else if (findings.stream().anyMatch(Finding::isLastingDamage)) {
             health = "damaged";
         } else if (underReplicated > 0
                 || cluster.nodes().stream().anyMatch(ClusterVerdict::isMissed)
@@ -109,7 +113,7 @@ public record ClusterVerdict(String health, int underReplicated, List<Finding> f
     /** Returns the names of the workers with damage that they cannot repair by themselves. */
     public List<String> damagedWorkers() {
         return findings.stream()
-                .filter(finding -> finding.isDamage() && finding.needsOperator)
+                .filter(Finding::isLastingDamage)
                 .map(Finding::node)
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.trivet.doctor;
 
+import io.trivet.api.ClusterVerdict;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;
@@ -22,6 +23,10 @@ record CheckResult(String name, Status status, String summary, List<Finding> fin
         OK,
         WARNING,
         PROBLEM;
+
+        static Status of(ClusterVerdict.Finding judged) {
+            return judged.needsOperator() ? PROBLEM : WARNING;
+        }
 
         String json() {
             return name().toLowerCase(Locale.ROOT);

@@ -5,11 +5,14 @@ import static io.trivet.doctor.CheckResult.Status.WARNING;
 import static io.trivet.doctor.CheckResult.count;
 import static io.trivet.doctor.CheckResult.list;
 
+import io.trivet.api.ClusterVerdict;
 import io.trivet.core.consensus.protocol.DamageReport;
 import io.trivet.core.topology.NodeHealth;
 import io.trivet.core.upgrade.Release;
 import io.trivet.doctor.CheckResult.Finding;
+import io.trivet.doctor.CheckResult.Status;
 import io.trivet.http.backend.NodeStatus;
+import io.trivet.http.endpoint.ClusterEndpoints;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,12 +39,10 @@ record NodeChecks(Examination found) {
                         node.node().name() + " is shutting down.",
                         "It still stores any replicas, but it has handed over its other duties and is not ready.",
                         "Restart it."));
-            } else if (!node.impairment().isEmpty()) {
-                findings.add(new Finding(
-                        WARNING,
-                        node.node().name() + " avoids leading, because " + node.impairment() + ".",
-                        "It still stores its replicas, and leads if no other worker can.",
-                        "Read its log, and see \"A worker avoids leading\" in docs/how-to/troubleshoot.md."));
+            } else {
+                ClusterEndpoints.findingsOf(node).stream()
+                        .filter(judged -> !judged.isDamage() && !UpkeepChecks.isAboutDisk(judged))
+                        .forEach(judged -> findings.add(explain(judged)));
             }
         }
         int workers = found.workers().size();
@@ -52,6 +53,18 @@ record NodeChecks(Examination found) {
                 ? ""
                 : " A controller runs in " + (both == workers ? "each worker." : count(both, "worker") + ".");
         return CheckResult.of("nodes", all + (found.nodes().size() == 1 ? " answers." : " answer.") + roles, findings);
+    }
+
+    /** Also shows the kinds of findings that have no check of their own. */
+    private static Finding explain(ClusterVerdict.Finding judged) {
+        String what = judged.node() + " " + judged.summary() + ".";
+        return judged.kind().equals("impairment")
+                ? new Finding(
+                        Status.of(judged),
+                        what,
+                        "It still stores its replicas, and leads if no other worker can.",
+                        "Read its log, and see \"A worker avoids leading\" in docs/how-to/troubleshoot.md.")
+                : new Finding(Status.of(judged), what, "The node may stop serving.", judged.detail());
     }
 
     /** Such a node knows nothing about the cluster, which may be healthy. */
@@ -146,13 +159,14 @@ record NodeChecks(Examination found) {
     }
 
     private static Stream<Finding> damage(NodeStatus worker) {
-        return Stream.of(worker.damage())
-                .filter(damage -> !damage.equals(DamageReport.NONE))
-                .map(damage -> new Finding(
-                        damage.needsOperator() ? PROBLEM : WARNING,
-                        damage.describe(worker.node().name()),
+        DamageReport damage = worker.damage();
+        return ClusterEndpoints.findingsOf(worker).stream()
+                .filter(ClusterVerdict.Finding::isDamage)
+                .map(judged -> new Finding(
+                        Status.of(judged),
+                        damage.describe(judged.node()),
                         "A damaged row lacks one replica until its repair, and requests for a key in doubt fail.",
-                        damage.advice(worker.node().name()) + " See docs/how-to/repair-damage.md."));
+                        damage.advice(judged.node()) + " See docs/how-to/repair-damage.md."));
     }
 
     private static String sentence(String reason) {

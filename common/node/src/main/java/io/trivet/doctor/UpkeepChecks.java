@@ -4,8 +4,11 @@ import static io.trivet.doctor.CheckResult.Status.PROBLEM;
 import static io.trivet.doctor.CheckResult.Status.WARNING;
 import static io.trivet.doctor.CheckResult.list;
 
+import io.trivet.api.ClusterVerdict;
 import io.trivet.core.topology.DiskLevel;
 import io.trivet.doctor.CheckResult.Finding;
+import io.trivet.http.backend.NodeStatus;
+import io.trivet.http.endpoint.ClusterEndpoints;
 import io.trivet.transport.message.NodeInventory.Shared;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -97,18 +100,18 @@ record UpkeepChecks(Examination found) {
     CheckResult disks() {
         List<Finding> findings = new ArrayList<>();
         List<String> all = new ArrayList<>();
-        Map<DiskLevel, List<String>> byLevel = new TreeMap<>();
+        List<NodeStatus> judged = found.nodes().stream()
+                .filter(node -> judgedDisk(node).isPresent())
+                .toList();
+
         for (String node : found.nodesWithDisk()) {
             long free = found.reading(node, InventorySource.DISK_FREE);
             long percent = 100 * free / found.reading(node, InventorySource.DISK_SIZE);
             all.add(percent + " % on " + node);
-            DiskLevel level = found.nodes().stream()
-                    .filter(status -> status.node().name().equals(node))
-                    .map(status -> status.disk())
-                    .max(Comparator.naturalOrder())
-                    .orElse(DiskLevel.OK);
-            byLevel.computeIfAbsent(level, any -> new ArrayList<>()).add(node);
-            if (level == DiskLevel.OK && percent < LOW_DISK_PERCENT) {
+            // This early warning covers only the disks that the verdict does not mention yet.
+            boolean isJudged =
+                    judged.stream().anyMatch(worker -> worker.node().name().equals(node));
+            if (!isJudged && percent < LOW_DISK_PERCENT) {
                 findings.add(new Finding(
                         free < FULL_DISK_BYTES ? PROBLEM : WARNING,
                         "Only " + percent + " % of the disk of " + node + " is free (" + (free >> 20) + " MiB).",
@@ -116,26 +119,37 @@ record UpkeepChecks(Examination found) {
                         "Enlarge the disk, or delete other files. Never delete files of PostgreSQL."));
             }
         }
-        byLevel.forEach((level, nodes) -> shortage(list(nodes), level).ifPresent(findings::add));
-        return all.isEmpty()
+        judged.stream()
+                .collect(Collectors.groupingBy(NodeStatus::disk, TreeMap::new, Collectors.toList()))
+                .forEach((level, workers) -> findings.add(shortage(workers, level)));
+        return all.isEmpty() && findings.isEmpty()
                 ? CheckResult.skipped(
                         "disks", "No worker measures its disk. Set POSTGRES_DISK or POSTGRES_DISK_SIZE." + gaps())
                 : result("disks", "Free space: " + list(all) + ".", findings);
     }
 
-    private static Optional<Finding> shortage(String nodes, DiskLevel level) {
+    static boolean isAboutDisk(ClusterVerdict.Finding judged) {
+        return judged.kind().equals("disk");
+    }
+
+    private static Optional<ClusterVerdict.Finding> judgedDisk(NodeStatus node) {
+        return ClusterEndpoints.findingsOf(node).stream()
+                .filter(UpkeepChecks::isAboutDisk)
+                .findAny();
+    }
+
+    private static Finding shortage(List<NodeStatus> workers, DiskLevel level) {
+        String nodes = list(workers.stream().map(worker -> worker.node().name()).toList());
         String what = "The disk is " + (level == DiskLevel.LOW ? "nearly full" : level.label()) + " on " + nodes + ".";
         String fix = "Find the largest folders with 'trivet usage'. Delete keys or other files, or enlarge the disk."
                 + " Small keys free space only after PURGE_AFTER. If deletes do not help, use 'trivet refill'."
                 + " See docs/how-to/free-a-full-disk.md.";
-        return switch (level) {
-            case OK -> Optional.empty();
-            case LOW -> Optional.of(new Finding(WARNING, what, "The worker gets no further replicas.", fix));
-            case FULL ->
-                Optional.of(new Finding(PROBLEM, what, "Writes that add data need a majority with room.", fix));
-            case EXHAUSTED ->
-                Optional.of(new Finding(PROBLEM, what, "The worker misses new values, so stop no other worker.", fix));
+        String why = switch (level) {
+            case OK, LOW -> "The worker gets no further replicas.";
+            case FULL -> "Writes that add data need a majority with room.";
+            case EXHAUSTED -> "The worker misses new values, so stop no other worker.";
         };
+        return new Finding(CheckResult.Status.of(judgedDisk(workers.get(0)).orElseThrow()), what, why, fix);
     }
 
     CheckResult configuration() {

@@ -46,7 +46,7 @@ public final class ClusterEndpoints {
                 .filter(partition -> cluster.leader(partition).isPresent() && !health.isUnavailable(partition))
                 .count();
         RebalanceProgress progress = cluster.progress(health);
-        JsonArray nodes = toJsonArray(cluster.nodes(), cluster);
+        JsonArray nodes = toJsonArray(cluster.nodes(), Optional.of(map));
         JsonObject json = new JsonObject()
                 .put("verdict", verdict(map, progress, nodes))
                 .put("cluster_id", map.clusterId().toString())
@@ -80,13 +80,7 @@ public final class ClusterEndpoints {
      * @param nodes must be the array that the response has. A second look at the nodes might contradict the verdict.
      */
     public static JsonObject verdict(ClusterMap map, RebalanceProgress progress, JsonArray nodes) {
-        Map<String, Integer> counts =
-                Map.of("under_replicated", progress.underReplicated(), "unavailable", progress.unavailable());
-        ClusterVerdict verdict = ClusterVerdict.of(Map.of(
-                "partitions", map.partitions().size(),
-                "replicas", map.replicationFactor(),
-                "progress", counts,
-                "nodes", nodes.getList()));
+        ClusterVerdict verdict = judge(map, progress.underReplicated(), progress.unavailable(), nodes);
         List<JsonObject> findings = verdict.findings().stream()
                 .map(finding -> JsonObject.of("node", finding.node(), "kind", finding.kind())
                         .put("needs_operator", finding.needsOperator())
@@ -97,14 +91,29 @@ public final class ClusterEndpoints {
                 "health", verdict.health(), "under_replicated", verdict.underReplicated(), "findings", findings);
     }
 
+    public static ClusterVerdict judge(ClusterMap map, long underReplicated, long unavailable, JsonArray nodes) {
+        return ClusterVerdict.of(Map.of(
+                "partitions", map.partitions().size(),
+                "replicas", map.replicationFactor(),
+                "progress", Map.of("under_replicated", underReplicated, "unavailable", unavailable),
+                "nodes", nodes.getList()));
+    }
+
+    /** Returns the part of the verdict that concerns one node. It needs no cluster map. */
+    public static List<ClusterVerdict.Finding> findingsOf(NodeStatus node) {
+        JsonArray alone = toJsonArray(List.of(node), Optional.empty());
+        return ClusterVerdict.of(Map.of("nodes", alone.getList())).findings();
+    }
+
     public ApiResponse workers() {
-        return ApiResponse.json(200, JsonObject.of("workers", toJsonArray(ClusterSummary.workers(cluster), cluster)));
+        JsonArray workers = toJsonArray(ClusterSummary.workers(cluster), cluster.map());
+        return ApiResponse.json(200, JsonObject.of("workers", workers));
     }
 
     public ApiResponse worker(ApiRequest request) {
         NodeStatus worker = findWorker(ClusterLookup.nameFromPath(request.pathVariable()));
-        JsonObject json = toJson(worker, cluster);
         Optional<ClusterMap> map = cluster.map();
+        JsonObject json = toJson(worker, map);
         OptionalInt number = worker.node().number();
         if (map.isPresent() && number.isPresent()) {
             List<Integer> held = IntStream.range(0, map.get().partitions().size())
@@ -170,12 +179,12 @@ public final class ClusterEndpoints {
         return addresses;
     }
 
-    public static JsonArray toJsonArray(List<NodeStatus> nodes, ClusterInfo cluster) {
+    public static JsonArray toJsonArray(List<NodeStatus> nodes, Optional<ClusterMap> map) {
         return new JsonArray(
-                nodes.stream().map(node -> toJson(node, cluster).getMap()).toList());
+                nodes.stream().map(node -> toJson(node, map).getMap()).toList());
     }
 
-    private static JsonObject toJson(NodeStatus status, ClusterInfo cluster) {
+    public static JsonObject toJson(NodeStatus status, Optional<ClusterMap> map) {
         NodeStatus.Node node = status.node();
         JsonObject json = new JsonObject()
                 .put("name", node.name())
@@ -210,7 +219,7 @@ public final class ClusterEndpoints {
             json.put("lowest_cluster_version", node.release().lowest())
                     .put("highest_cluster_version", node.release().highest());
         }
-        node.number().ifPresent(number -> addWorkerFields(json, number, status.stats(), cluster));
+        node.number().ifPresent(number -> addWorkerFields(json, number, status.stats(), map));
         return json;
     }
 
@@ -222,7 +231,8 @@ public final class ClusterEndpoints {
                 .put("description", damage.describe(worker) + " " + damage.advice(worker));
     }
 
-    private static void addWorkerFields(JsonObject json, int number, NodeStatus.Stats stats, ClusterInfo cluster) {
+    private static void addWorkerFields(
+            JsonObject json, int number, NodeStatus.Stats stats, Optional<ClusterMap> known) {
         json.put("number", number)
                 .put("keys", stats.keys())
                 .put("bytes", stats.bytes())
@@ -231,7 +241,7 @@ public final class ClusterEndpoints {
                 .put("leader_count", stats.leaderCount())
                 .put("verified_count", stats.verifiedCount())
                 .put("keys_to_repair", stats.keysToRepair());
-        cluster.map().ifPresent(map -> {
+        known.ifPresent(map -> {
             map.worker(number)
                     .map(worker -> worker.state().name().toLowerCase(Locale.ROOT))
                     .ifPresent(state -> json.put("membership", state));

@@ -48,7 +48,7 @@ export function nodeRow(store, faultServer, name) {
       return left > 0 ? `${left} replicas left` : "no replicas";
     }
     const duty = store.get("cluster")?.active_controller === name ? " · active controller" : "";
-    return node.health === "up" ? `leads ${node.leader_count}${duty}` : "";
+    return node.health === "up" ? `leads ${node.leader_count ?? 0}${duty}` : "";
   }
 
   /** Each button is described as [action, target, text, label while the action runs]. */

@@ -49,8 +49,8 @@ function fromVerdict(findings) {
   });
 }
 
-function isFull(worker) {
-  return worker.health === "up" && ["full", "exhausted"].includes(worker.disk);
+function isFull(store, worker) {
+  return store.get("cluster").verdict?.findings.some((finding) => finding.node === worker.name && finding.kind === "disk" && finding.needs_operator);
 }
 
 /** A full disk is the cause only if it has stopped the worker's database. */
@@ -58,7 +58,7 @@ function noQuorum(store) {
   const partitions = unavailableCount(store);
   const up = liveWorkers(store);
   const missing = workers(store).filter((worker) => !up.has(worker.number));
-  const full = names(missing.filter(isFull));
+  const full = names(missing.filter((worker) => isFull(store, worker)));
   return partitions > 0 && problem("error",
     `No quorum: ${count(partitions, "partition", "partitions")} cannot be served until ${full ? `the disk is freed on ${full}` : "a worker is back"}.`,
     missing.length > 0 && `Bring back ${names(missing)} with the original databases.`);

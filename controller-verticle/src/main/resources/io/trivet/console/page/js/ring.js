@@ -117,7 +117,7 @@ export function ring(store, root) {
     setText(lines[0], all.length === 0 ? "" : first);
     setText(lines[1], all.length === 0 ? "" : second);
     picture.setAttribute("aria-label", `${number} ${first} ${second}. ` + workers(store)
-      .map((worker) => `${worker.name} leads ${worker.leader_count}, ${nodeState(store, worker).label}`).join("; "));
+      .map((worker) => `${worker.name} leads ${worker.leader_count ?? 0}, ${nodeState(store, worker).label}`).join("; "));
   }
 
   function drawMoves(all, colour) {

@@ -15,11 +15,11 @@ export function status(store, subtitle, workerRoot, controllerRoot) {
       workers(store).map((worker) => [
         h("span", { class: "name" }, h("i", { class: `dot c${colour.get(worker.number)}` }), worker.name),
         pill(worker),
-        worker.leader_count,
+        worker.leader_count ?? 0,
         all.filter((partition) => partition.voters.includes(worker.number)).length,
-        worker.keys,
+        worker.keys ?? 0,
         worker.database === "ok" ? `${(worker.commit_micros / 1000).toFixed(1)} ms` : worker.database,
-        worker.keys_to_repair === 0 ? "none" : `${worker.keys_to_repair} keys`,
+        worker.keys_to_repair > 0 ? `${worker.keys_to_repair} keys` : "none",
         freeSpace(store.get("diagnosis")?.disks?.[worker.name]),
         worker.version,
         h("code", {}, worker.url)]));

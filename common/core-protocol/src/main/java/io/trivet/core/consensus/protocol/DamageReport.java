@@ -10,10 +10,6 @@ package io.trivet.core.consensus.protocol;
 public record DamageReport(long rows, long unrepairableRows, long keysInDoubt) {
     public static final DamageReport NONE = new DamageReport(0, 0, 0);
 
-    public boolean needsOperator() {
-        return unrepairableRows > 0 || keysInDoubt > 0;
-    }
-
     public String describe(String worker) {
         String found = "Damaged rows on %s in the last day: %s, of which %s cannot be repaired."
                 .formatted(worker, rows, unrepairableRows);
