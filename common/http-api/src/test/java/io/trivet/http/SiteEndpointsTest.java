@@ -110,7 +110,7 @@ class SiteEndpointsTest {
         SiteId site = new SiteId("us", 1);
         PullResponder.Request pull =
                 new PullResponder.Request(1, 0, site, "other", site, Collections.nCopies(50_000, PullCursor.START));
-        byte[] body = SiteCodec.encode(pull, LinkCodec::writePull).array();
+        byte[] body = SiteCodec.encode(pull, LinkCodec.PULL).array();
 
         try (RawHttpClient client = SERVER.connect()) {
             client.send(HttpTestServer.request("POST", "/v1/sites/pull?format=1", body))

@@ -63,7 +63,7 @@ final class SiteConnections implements LinkTransport {
                         site,
                         urls.get(site),
                         LinkEndpoints.PULL_PATH,
-                        SiteCodec.encode(request, LinkCodec::writePull),
+                        SiteCodec.encode(request, LinkCodec.PULL),
                         SiteConnections::decode)
                 .onSuccess(response -> metrics.counter(
                                 "site.pulled.rows", "Rows received from a linked site", "site", site)
@@ -73,7 +73,7 @@ final class SiteConnections implements LinkTransport {
     }
 
     static PullResponder.Response decode(Bytes body) {
-        PullResponder.Response sent = SiteCodec.decode(body, LinkCodec::readPulled);
+        PullResponder.Response sent = SiteCodec.decode(body, LinkCodec.PULLED::read);
         SortedMap<Integer, PullPage> pages = new TreeMap<>(sent.pages());
         pages.replaceAll((partition, page) -> {
             Map<Bytes, SharedRow> rows = new TreeMap<>(page.rows());

@@ -63,7 +63,7 @@ final class SiteConnectionsTest {
     }
 
     private static PullResponder.Response receive(PullResponder.Response sent) {
-        return SiteConnections.decode(SiteCodec.encode(sent, LinkCodec::writePulled));
+        return SiteConnections.decode(SiteCodec.encode(sent, LinkCodec.PULLED));
     }
 
     @Test

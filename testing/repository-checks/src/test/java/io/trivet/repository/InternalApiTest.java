@@ -32,7 +32,7 @@ class InternalApiTest {
             ProcessSignal             handles signals, so that the command line can pass them to a child process
             DisposableClusterManager  stops the threads that the cluster manager leaves behind
             FailedWriteFilter         recognizes a harmless exception of the event bus by its stack trace
-            RecordFormat              reads and creates our own records of messages by reflection
+            RecordFormat              reads and creates our own records by reflection
             SharedDataProvider        implements a service interface of Vert.x that has an internal parameter
             SameEventLoopTransport    shares an event loop between two instances of Vert.x, and guards the bus port
             VertxContext              gives the client promises, timers and close hooks on a context, and metrics

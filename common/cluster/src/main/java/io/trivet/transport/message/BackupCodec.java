@@ -1,14 +1,14 @@
 package io.trivet.transport.message;
 
-import static io.trivet.transport.message.Formats.BOOLEAN;
-import static io.trivet.transport.message.Formats.BYTES;
-import static io.trivet.transport.message.Formats.ID;
-import static io.trivet.transport.message.Formats.INT;
-import static io.trivet.transport.message.Formats.LONG;
-import static io.trivet.transport.message.Formats.PARTITION;
-import static io.trivet.transport.message.Formats.fields;
-import static io.trivet.transport.message.Formats.map;
-import static io.trivet.transport.message.Formats.oneOf;
+import static io.trivet.core.format.Formats.BOOLEAN;
+import static io.trivet.core.format.Formats.BYTES;
+import static io.trivet.core.format.Formats.ID;
+import static io.trivet.core.format.Formats.INT;
+import static io.trivet.core.format.Formats.LONG;
+import static io.trivet.core.format.Formats.PARTITION;
+import static io.trivet.core.format.Formats.fields;
+import static io.trivet.core.format.Formats.map;
+import static io.trivet.core.format.Formats.oneOf;
 
 import io.trivet.core.backup.BackupRequest;
 import io.trivet.core.backup.BackupRequest.Step;
@@ -17,6 +17,9 @@ import io.trivet.core.backup.BackupResponse.Status;
 import io.trivet.core.backup.FencingFloor;
 import io.trivet.core.data.Intent;
 import io.trivet.core.data.IntentCodec;
+import io.trivet.core.format.Format;
+import io.trivet.core.format.FormatTable;
+import io.trivet.core.format.Formats;
 import io.trivet.core.history.HistoryRules;
 import java.util.List;
 

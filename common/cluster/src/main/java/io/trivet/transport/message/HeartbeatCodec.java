@@ -1,24 +1,25 @@
 package io.trivet.transport.message;
 
 import static io.trivet.core.data.ByteReader.require;
-import static io.trivet.transport.message.Formats.BALLOT;
-import static io.trivet.transport.message.Formats.BOOLEAN;
-import static io.trivet.transport.message.Formats.FIXED_LONG;
-import static io.trivet.transport.message.Formats.ID;
-import static io.trivet.transport.message.Formats.INT;
-import static io.trivet.transport.message.Formats.LONG;
-import static io.trivet.transport.message.Formats.PARTITION;
-import static io.trivet.transport.message.Formats.TEXT;
-import static io.trivet.transport.message.Formats.WORKER;
-import static io.trivet.transport.message.Formats.always;
-import static io.trivet.transport.message.Formats.fields;
-import static io.trivet.transport.message.Formats.map;
-import static io.trivet.transport.message.Formats.oneOf;
+import static io.trivet.core.format.Formats.BALLOT;
+import static io.trivet.core.format.Formats.BOOLEAN;
+import static io.trivet.core.format.Formats.FIXED_LONG;
+import static io.trivet.core.format.Formats.ID;
+import static io.trivet.core.format.Formats.INT;
+import static io.trivet.core.format.Formats.LONG;
+import static io.trivet.core.format.Formats.PARTITION;
+import static io.trivet.core.format.Formats.TEXT;
+import static io.trivet.core.format.Formats.always;
+import static io.trivet.core.format.Formats.fields;
+import static io.trivet.core.format.Formats.map;
+import static io.trivet.core.format.Formats.oneOf;
+import static io.trivet.core.topology.ClusterMapCodec.WORKER;
 
 import io.trivet.core.consensus.protocol.DamageReport;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.format.Format;
 import io.trivet.core.topology.DiskLevel;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.upgrade.Release;

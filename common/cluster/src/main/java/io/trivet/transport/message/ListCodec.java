@@ -1,14 +1,14 @@
 package io.trivet.transport.message;
 
-import static io.trivet.transport.message.Formats.BOOLEAN;
-import static io.trivet.transport.message.Formats.BYTES;
-import static io.trivet.transport.message.Formats.FIXED_LONG;
-import static io.trivet.transport.message.Formats.INT;
-import static io.trivet.transport.message.Formats.LONG;
-import static io.trivet.transport.message.Formats.PARTITION;
-import static io.trivet.transport.message.Formats.always;
-import static io.trivet.transport.message.Formats.fields;
-import static io.trivet.transport.message.Formats.oneOf;
+import static io.trivet.core.format.Formats.BOOLEAN;
+import static io.trivet.core.format.Formats.BYTES;
+import static io.trivet.core.format.Formats.FIXED_LONG;
+import static io.trivet.core.format.Formats.INT;
+import static io.trivet.core.format.Formats.LONG;
+import static io.trivet.core.format.Formats.PARTITION;
+import static io.trivet.core.format.Formats.always;
+import static io.trivet.core.format.Formats.fields;
+import static io.trivet.core.format.Formats.oneOf;
 
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
@@ -17,6 +17,8 @@ import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.format.Format;
+import io.trivet.core.format.Formats;
 import io.trivet.core.listing.LanePage;
 import io.trivet.core.listing.LaneQuery;
 import io.trivet.core.listing.SnapshotMark;

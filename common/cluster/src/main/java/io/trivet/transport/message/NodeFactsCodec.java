@@ -1,12 +1,13 @@
 package io.trivet.transport.message;
 
-import static io.trivet.transport.message.Formats.BOOLEAN;
-import static io.trivet.transport.message.Formats.FIXED_LONG;
-import static io.trivet.transport.message.Formats.INT;
-import static io.trivet.transport.message.Formats.LONG;
-import static io.trivet.transport.message.Formats.TEXT;
-import static io.trivet.transport.message.Formats.fields;
+import static io.trivet.core.format.Formats.BOOLEAN;
+import static io.trivet.core.format.Formats.FIXED_LONG;
+import static io.trivet.core.format.Formats.INT;
+import static io.trivet.core.format.Formats.LONG;
+import static io.trivet.core.format.Formats.TEXT;
+import static io.trivet.core.format.Formats.fields;
 
+import io.trivet.core.format.Format;
 import io.trivet.transport.message.NodeFacts.Link;
 import io.trivet.transport.message.NodeFacts.OpenTransaction;
 import io.trivet.transport.message.NodeFacts.Postgres;

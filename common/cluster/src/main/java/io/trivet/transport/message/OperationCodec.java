@@ -2,16 +2,16 @@ package io.trivet.transport.message;
 
 import static io.trivet.core.data.ByteReader.malformed;
 import static io.trivet.core.data.ByteReader.require;
-import static io.trivet.transport.message.Formats.BYTES;
-import static io.trivet.transport.message.Formats.EXPIRY;
-import static io.trivet.transport.message.Formats.FIXED_LONG;
-import static io.trivet.transport.message.Formats.ID;
-import static io.trivet.transport.message.Formats.INT;
-import static io.trivet.transport.message.Formats.LONG;
-import static io.trivet.transport.message.Formats.TEXT;
-import static io.trivet.transport.message.Formats.always;
-import static io.trivet.transport.message.Formats.fields;
-import static io.trivet.transport.message.Formats.upTo;
+import static io.trivet.core.format.Formats.BYTES;
+import static io.trivet.core.format.Formats.EXPIRY;
+import static io.trivet.core.format.Formats.FIXED_LONG;
+import static io.trivet.core.format.Formats.ID;
+import static io.trivet.core.format.Formats.INT;
+import static io.trivet.core.format.Formats.LONG;
+import static io.trivet.core.format.Formats.TEXT;
+import static io.trivet.core.format.Formats.always;
+import static io.trivet.core.format.Formats.fields;
+import static io.trivet.core.format.Formats.upTo;
 
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.data.Author;
@@ -24,6 +24,9 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Precondition.Match;
 import io.trivet.core.data.TransactionStep;
+import io.trivet.core.format.Format;
+import io.trivet.core.format.FormatTable;
+import io.trivet.core.format.Formats;
 
 /** The part of {@link RpcCodec} that encodes client operations. {@link OutcomeCodec} encodes their outcomes. */
 public final class OperationCodec {

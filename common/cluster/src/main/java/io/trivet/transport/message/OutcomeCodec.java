@@ -1,15 +1,15 @@
 package io.trivet.transport.message;
 
 import static io.trivet.core.data.CommitInfo.NO_TIME;
-import static io.trivet.transport.message.Formats.FIXED_LONG;
-import static io.trivet.transport.message.Formats.INDEX;
-import static io.trivet.transport.message.Formats.INT;
-import static io.trivet.transport.message.Formats.LONG;
-import static io.trivet.transport.message.Formats.ROW;
-import static io.trivet.transport.message.Formats.STAMP;
-import static io.trivet.transport.message.Formats.always;
-import static io.trivet.transport.message.Formats.fields;
-import static io.trivet.transport.message.Formats.oneOf;
+import static io.trivet.core.format.Formats.FIXED_LONG;
+import static io.trivet.core.format.Formats.INDEX;
+import static io.trivet.core.format.Formats.INT;
+import static io.trivet.core.format.Formats.LONG;
+import static io.trivet.core.format.Formats.ROW;
+import static io.trivet.core.format.Formats.STAMP;
+import static io.trivet.core.format.Formats.always;
+import static io.trivet.core.format.Formats.fields;
+import static io.trivet.core.format.Formats.oneOf;
 
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
@@ -23,6 +23,9 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.RowCodec;
 import io.trivet.core.data.StoredDecision;
 import io.trivet.core.data.WriteReply;
+import io.trivet.core.format.Format;
+import io.trivet.core.format.FormatTable;
+import io.trivet.core.format.Formats;
 import java.util.List;
 
 /** The part of {@link RpcCodec} that encodes the outcomes of client operations. */

@@ -1,16 +1,17 @@
 package io.trivet.transport.message;
 
-import static io.trivet.transport.message.Formats.BALLOT;
-import static io.trivet.transport.message.Formats.BOOLEAN;
-import static io.trivet.transport.message.Formats.BYTES;
-import static io.trivet.transport.message.Formats.EXPIRY;
-import static io.trivet.transport.message.Formats.FIXED_LONG;
-import static io.trivet.transport.message.Formats.LONG;
-import static io.trivet.transport.message.Formats.PARTITION;
-import static io.trivet.transport.message.Formats.ROW;
-import static io.trivet.transport.message.Formats.STAMP;
-import static io.trivet.transport.message.Formats.fields;
-import static io.trivet.transport.message.Formats.upTo;
+import static io.trivet.core.format.Formats.BALLOT;
+import static io.trivet.core.format.Formats.BOOLEAN;
+import static io.trivet.core.format.Formats.BYTES;
+import static io.trivet.core.format.Formats.EXPIRY;
+import static io.trivet.core.format.Formats.FIXED_LONG;
+import static io.trivet.core.format.Formats.LONG;
+import static io.trivet.core.format.Formats.PARTITION;
+import static io.trivet.core.format.Formats.ROW;
+import static io.trivet.core.format.Formats.STAMP;
+import static io.trivet.core.format.Formats.fields;
+import static io.trivet.core.format.Formats.upTo;
+import static io.trivet.core.topology.ClusterMapCodec.CONFIG;
 
 import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
@@ -19,8 +20,9 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaResponse.RowSummary;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowCodec;
-import io.trivet.core.topology.ClusterMapCodec;
-import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.format.Format;
+import io.trivet.core.format.FormatTable;
+import io.trivet.core.format.Formats;
 import java.util.List;
 
 /** The part of {@link RpcCodec} that encodes a leader's requests to replicas, and their responses. */
@@ -28,8 +30,6 @@ public final class ReplicaMessageCodec {
     private static final int MAX_PAGE_ROWS = 10_000;
 
     private static final Format<Integer> LIMIT = upTo(MAX_PAGE_ROWS).requiring(rows -> rows > 0, "a page without rows");
-    private static final Format<PartitionConfig> CONFIG =
-            Formats.of(ClusterMapCodec::writeConfig, ClusterMapCodec::readConfig);
     private static final Format<Row.Entry> ENTRY =
             Formats.of(1 + RowCodec.MIN_BYTES, RowCodec::writeEntry, RowCodec::readEntry);
     private static final Format<RowSummary> SUMMARY = fields(RowSummary.class, BYTES, STAMP, BOOLEAN, EXPIRY);

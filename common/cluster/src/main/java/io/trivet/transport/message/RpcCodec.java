@@ -1,30 +1,29 @@
 package io.trivet.transport.message;
 
-import static io.trivet.transport.message.Formats.BOOLEAN;
-import static io.trivet.transport.message.Formats.BYTES;
-import static io.trivet.transport.message.Formats.FIXED_LONG;
-import static io.trivet.transport.message.Formats.ID;
-import static io.trivet.transport.message.Formats.INT;
-import static io.trivet.transport.message.Formats.LONG;
-import static io.trivet.transport.message.Formats.PARTITION;
-import static io.trivet.transport.message.Formats.ROW;
-import static io.trivet.transport.message.Formats.TEXT;
-import static io.trivet.transport.message.Formats.WORKER;
-import static io.trivet.transport.message.Formats.always;
-import static io.trivet.transport.message.Formats.fields;
-import static io.trivet.transport.message.Formats.oneOf;
+import static io.trivet.core.format.Formats.BOOLEAN;
+import static io.trivet.core.format.Formats.BYTES;
+import static io.trivet.core.format.Formats.FIXED_LONG;
+import static io.trivet.core.format.Formats.ID;
+import static io.trivet.core.format.Formats.INT;
+import static io.trivet.core.format.Formats.LONG;
+import static io.trivet.core.format.Formats.PARTITION;
+import static io.trivet.core.format.Formats.ROW;
+import static io.trivet.core.format.Formats.TEXT;
+import static io.trivet.core.format.Formats.always;
+import static io.trivet.core.format.Formats.fields;
+import static io.trivet.core.format.Formats.oneOf;
+import static io.trivet.core.topology.ClusterMapCodec.WORKER;
+import static io.trivet.core.topology.ClusterMapCodec.WORKERS;
 
 import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.consensus.protocol.ScrubProgress;
-import io.trivet.core.data.ByteReader;
-import io.trivet.core.data.ByteWriter;
+import io.trivet.core.format.Format;
+import io.trivet.core.format.FormatTable;
+import io.trivet.core.format.Formats;
 import io.trivet.core.link.LinkCodec;
-import io.trivet.core.link.LinkRequest;
-import io.trivet.core.link.PullPage;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapCodec;
-import io.trivet.core.topology.WorkerSet;
 import io.trivet.transport.message.RpcResponse.CommandResult.Status;
 import java.util.List;
 
@@ -33,14 +32,9 @@ import java.util.List;
  * and the formats of the record's components. The larger families of messages have their own codecs.
  */
 public final class RpcCodec {
-    private static final Format<WorkerSet> WORKERS =
-            Formats.of(ClusterMapCodec::writeWorkerSet, ClusterMapCodec::readWorkerSet);
     private static final Format<ClusterMap> CLUSTER_MAP = Formats.of(
             (out, map) -> out.writeBytes(ClusterMapCodec.encode(map)),
             in -> ClusterMapCodec.decode(in.readByteArray()));
-    private static final Format<LinkRequest> LINK_REQUEST =
-            Formats.of(LinkCodec::writeLinkRequest, LinkCodec::readLinkRequest);
-    private static final Format<PullPage> LINK_PAGE = Formats.of(LinkCodec::writePage, LinkCodec::readPage);
     private static final Format<ScrubProgress> SCRUB_PROGRESS =
             fields(ScrubProgress.class, LONG, LONG, WORKERS, WORKERS, BYTES.optional());
     private static final Format<Status> COMMAND_STATUS =
@@ -53,7 +47,7 @@ public final class RpcCodec {
             .add(6, AdminCommand.FinalizeUpgrade.class)
             .add(7, AdminCommand.SetUsers.class, LONG, BYTES);
 
-    private static final Format<RpcRequest<?>> REQUEST = new FormatTable<RpcRequest<?>>("request")
+    public static final Format<RpcRequest<?>> REQUEST = new FormatTable<RpcRequest<?>>("request")
             .add(0, RpcRequest.ToReplica.class, ReplicaMessageCodec.REQUEST)
             .add(1, RpcRequest.Execute.class, OperationCodec.REQUEST)
             .add(2, RpcRequest.GetMap.class)
@@ -70,7 +64,7 @@ public final class RpcCodec {
             .add(13, RpcRequest.Backup.class, BackupCodec.REQUEST)
             .add(14, RpcRequest.GetFacts.class)
             .add(15, RpcRequest.GetClock.class)
-            .add(16, RpcRequest.Link.class, LINK_REQUEST)
+            .add(16, RpcRequest.Link.class, LinkCodec.REQUEST)
             .add(17, RpcRequest.GetInventory.class)
             .add(18, RpcRequest.ListKeys.class, ListCodec.QUERY)
             .add(19, RpcRequest.Mark.class, ListCodec.MARK)
@@ -79,7 +73,7 @@ public final class RpcCodec {
             .add(22, RpcRequest.GetActivity.class)
             .add(23, RpcRequest.PollChanges.class, WatchCodec.FILTERED_POLL);
 
-    private static final Format<RpcResponse> RESPONSE = new FormatTable<RpcResponse>("response")
+    public static final Format<RpcResponse> RESPONSE = new FormatTable<RpcResponse>("response")
             .add(0, RpcResponse.FromReplica.class, ReplicaMessageCodec.RESPONSE)
             .add(1, RpcResponse.Executed.class, OutcomeCodec.RESPONSE)
             .add(2, RpcResponse.NewestMap.class, CLUSTER_MAP.optional())
@@ -93,7 +87,7 @@ public final class RpcCodec {
             .add(10, RpcResponse.BackupPart.class, BackupCodec.RESPONSE)
             .add(11, RpcResponse.Facts.class, NodeFactsCodec.FACTS)
             .add(12, RpcResponse.Clock.class, FIXED_LONG)
-            .add(13, RpcResponse.LinkPage.class, LINK_PAGE)
+            .add(13, RpcResponse.LinkPage.class, LinkCodec.PAGE)
             .add(14, RpcResponse.Inventory.class, NodeFactsCodec.INVENTORY)
             .add(15, RpcResponse.KeyPage.class, ListCodec.PAGE_WITH_FENCING_NUMBERS, always(true))
             .add(16, RpcResponse.Marked.class, ListCodec.MARK_ANSWER)
@@ -107,21 +101,5 @@ public final class RpcCodec {
                 .add(0, AdminCommand.Drain.class, WORKER)
                 .add(1, AdminCommand.Undrain.class, WORKER)
                 .add(2, AdminCommand.Remove.class, WORKER);
-    }
-
-    public static void writeRequest(ByteWriter out, RpcRequest<?> request) {
-        REQUEST.write(out, request);
-    }
-
-    public static RpcRequest<?> readRequest(ByteReader in) {
-        return REQUEST.read(in);
-    }
-
-    public static void writeResponse(ByteWriter out, RpcResponse response) {
-        RESPONSE.write(out, response);
-    }
-
-    public static RpcResponse readResponse(ByteReader in) {
-        return RESPONSE.read(in);
     }
 }

@@ -1,9 +1,9 @@
 package io.trivet.transport.message;
 
 import static io.trivet.core.data.ByteReader.malformed;
-import static io.trivet.transport.message.Formats.INT;
-import static io.trivet.transport.message.Formats.fields;
-import static io.trivet.transport.message.Formats.oneOf;
+import static io.trivet.core.format.Formats.INT;
+import static io.trivet.core.format.Formats.fields;
+import static io.trivet.core.format.Formats.oneOf;
 
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
@@ -18,6 +18,7 @@ import io.trivet.core.data.TransactionStep.Inspect;
 import io.trivet.core.data.TransactionStep.Query;
 import io.trivet.core.data.TransactionStep.Resolve;
 import io.trivet.core.data.TransactionStep.WriteIntent;
+import io.trivet.core.format.Format;
 import java.util.List;
 
 /**

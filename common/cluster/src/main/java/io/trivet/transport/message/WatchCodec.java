@@ -1,20 +1,22 @@
 package io.trivet.transport.message;
 
-import static io.trivet.transport.message.Formats.BALLOT;
-import static io.trivet.transport.message.Formats.BOOLEAN;
-import static io.trivet.transport.message.Formats.BYTES;
-import static io.trivet.transport.message.Formats.EXPIRY;
-import static io.trivet.transport.message.Formats.INT;
-import static io.trivet.transport.message.Formats.LONG;
-import static io.trivet.transport.message.Formats.PARTITION;
-import static io.trivet.transport.message.Formats.STAMP;
-import static io.trivet.transport.message.Formats.TEXT;
-import static io.trivet.transport.message.Formats.always;
-import static io.trivet.transport.message.Formats.fields;
-import static io.trivet.transport.message.Formats.oneOf;
+import static io.trivet.core.format.Formats.BALLOT;
+import static io.trivet.core.format.Formats.BOOLEAN;
+import static io.trivet.core.format.Formats.BYTES;
+import static io.trivet.core.format.Formats.EXPIRY;
+import static io.trivet.core.format.Formats.INT;
+import static io.trivet.core.format.Formats.LONG;
+import static io.trivet.core.format.Formats.PARTITION;
+import static io.trivet.core.format.Formats.STAMP;
+import static io.trivet.core.format.Formats.TEXT;
+import static io.trivet.core.format.Formats.always;
+import static io.trivet.core.format.Formats.fields;
+import static io.trivet.core.format.Formats.oneOf;
 
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.format.Format;
+import io.trivet.core.format.Formats;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.Change.Kind;
 import io.trivet.core.watch.Change.Metadata;

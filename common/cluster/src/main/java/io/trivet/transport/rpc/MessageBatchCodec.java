@@ -35,14 +35,14 @@ final class MessageBatchCodec {
         if (message instanceof RequestMessage call) {
             messages.writeByte(REQUEST);
             messages.writeVarint(call.correlationId());
-            RpcCodec.writeRequest(messages, call.request());
+            RpcCodec.REQUEST.write(messages, call.request());
             if (call.request().expires()) {
                 messages.writeVarint(Math.min(Math.max(0, call.remainingMillis()), Integer.MAX_VALUE));
             }
         } else if (message instanceof ResponseMessage reply) {
             messages.writeByte(RESPONSE);
             messages.writeVarint(reply.correlationId());
-            RpcCodec.writeResponse(messages, reply.response());
+            RpcCodec.RESPONSE.write(messages, reply.response());
         }
     }
 
@@ -50,9 +50,9 @@ final class MessageBatchCodec {
         boolean isResponse = in.readByte(RESPONSE) == RESPONSE;
         long correlationId = in.readVarint();
         if (isResponse) {
-            return new ResponseMessage(correlationId, RpcCodec.readResponse(in));
+            return new ResponseMessage(correlationId, RpcCodec.RESPONSE.read(in));
         }
-        RpcRequest<?> request = RpcCodec.readRequest(in);
+        RpcRequest<?> request = RpcCodec.REQUEST.read(in);
         return new RequestMessage(correlationId, request.expires() ? in.readVarint(Integer.MAX_VALUE) : 0, request);
     }
 

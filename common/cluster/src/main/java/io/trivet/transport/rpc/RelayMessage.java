@@ -1,9 +1,14 @@
 package io.trivet.transport.rpc;
 
-import static io.trivet.core.data.ByteReader.malformed;
+import static io.trivet.core.format.Formats.BOOLEAN;
+import static io.trivet.core.format.Formats.BYTES;
 
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.format.Format;
+import io.trivet.core.format.FormatTable;
+import io.trivet.core.format.Formats;
 import io.trivet.transport.message.EventBusAddresses;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
@@ -13,10 +18,17 @@ sealed interface RelayMessage {
     /** The value of {@code via} for a message that needs no relay. */
     String DIRECT = "";
 
-    int FORWARD = 0;
-    int PROBE = 1;
-    int ECHO = 2;
-    int KNOWN_NODES = 3;
+    Format<String> ADDRESS = Formats.of(ByteWriter::writeString, EventBusAddresses::read);
+    Format<Buffer> BODY = BYTES.as(bytes -> Buffer.buffer(bytes.array()), body -> Bytes.of(body.getBytes()));
+    Format<List<String>> NODES = Formats.of(
+                    EventBusAddresses.sessionPrefix("", "").length(), ADDRESS::write, ADDRESS::read)
+            .list();
+
+    Format<RelayMessage> FORMAT = new FormatTable<RelayMessage>("relay message type")
+            .add(0, Forward.class, ADDRESS, BODY)
+            .add(1, Probe.class, ADDRESS, ADDRESS, BOOLEAN)
+            .add(2, Echo.class, ADDRESS, ADDRESS, BODY)
+            .add(3, KnownNodes.class, ADDRESS, NODES);
 
     /** Asks the receiver to send the body to this address. */
     record Forward(String address, Buffer body) implements RelayMessage {}
@@ -36,42 +48,14 @@ sealed interface RelayMessage {
 
     default Buffer encode() {
         ByteWriter out = new ByteWriter();
-        if (this instanceof Forward forward) {
-            out.writeByte(FORWARD);
-            out.writeString(forward.address);
-            out.writeBytes(forward.body.getBytes());
-        } else if (this instanceof Probe probe) {
-            out.writeByte(PROBE);
-            out.writeString(probe.from);
-            out.writeString(probe.via);
-            out.writeBoolean(probe.probeBack);
-        } else if (this instanceof Echo echo) {
-            out.writeByte(ECHO);
-            out.writeString(echo.from);
-            out.writeString(echo.via);
-            out.writeBytes(echo.heartbeat.getBytes());
-        } else if (this instanceof KnownNodes known) {
-            out.writeByte(KNOWN_NODES);
-            out.writeString(known.from);
-            out.writeList(known.nodes, ByteWriter::writeString);
-        }
+        FORMAT.write(out, this);
         return Buffer.buffer(out.toByteArray());
     }
 
     /** Throws an {@link IllegalArgumentException} if the bytes are malformed. */
     static RelayMessage decode(Buffer bytes) {
         ByteReader in = new ByteReader(bytes.getBytes());
-        RelayMessage message = switch (in.readByte()) {
-            case FORWARD -> new Forward(EventBusAddresses.read(in), Buffer.buffer(in.readByteArray()));
-            case PROBE -> new Probe(EventBusAddresses.read(in), EventBusAddresses.read(in), in.readBoolean());
-            case ECHO ->
-                new Echo(EventBusAddresses.read(in), EventBusAddresses.read(in), Buffer.buffer(in.readByteArray()));
-            case KNOWN_NODES ->
-                new KnownNodes(
-                        EventBusAddresses.read(in),
-                        in.readList(EventBusAddresses.sessionPrefix("", "").length(), EventBusAddresses::read));
-            default -> throw malformed("unknown relay message type");
-        };
+        RelayMessage message = FORMAT.read(in);
         in.requireEnd();
         return message;
     }

@@ -1,10 +1,10 @@
 package io.trivet.transport.message;
 
-import static io.trivet.transport.message.Formats.BALLOT;
-import static io.trivet.transport.message.Formats.INT;
-import static io.trivet.transport.message.Formats.LONG;
-import static io.trivet.transport.message.Formats.always;
-import static io.trivet.transport.message.Formats.fields;
+import static io.trivet.core.format.Formats.BALLOT;
+import static io.trivet.core.format.Formats.INT;
+import static io.trivet.core.format.Formats.LONG;
+import static io.trivet.core.format.Formats.always;
+import static io.trivet.core.format.Formats.fields;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.consensus.protocol.ReplicaRequest.PartitionBallot;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
+import io.trivet.core.format.Format;
+import io.trivet.core.format.FormatTable;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;

@@ -58,7 +58,7 @@ import org.junit.jupiter.api.Test;
 /** Checks a sample of every kind of request between nodes. */
 final class RequestFormatTest {
     private static final SampleFormat<RpcRequest<?>> FORMAT =
-            SampleFormat.ofFields(RpcCodec::writeRequest, RpcCodec::readRequest);
+            SampleFormat.ofFields(RpcCodec.REQUEST::write, RpcCodec.REQUEST::read);
 
     private static final RpcRequest<?> SET_USERS = new RpcRequest.RunCommand(new AdminCommand.SetUsers(40, KEY));
 

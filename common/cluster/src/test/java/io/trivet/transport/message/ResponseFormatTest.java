@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Test;
 /** Checks a sample of every kind of response between nodes. */
 final class ResponseFormatTest {
     private static final SampleFormat<RpcResponse> FORMAT =
-            SampleFormat.ofFields(RpcCodec::writeResponse, RpcCodec::readResponse);
+            SampleFormat.ofFields(RpcCodec.RESPONSE::write, RpcCodec.RESPONSE::read);
     private static final ListedKey WITH_VALUE =
             withoutFencingNumber(ListedKey.of(KEY, FULL_ROW, true).orElseThrow());
 

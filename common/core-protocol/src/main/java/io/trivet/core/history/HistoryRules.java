@@ -1,9 +1,15 @@
 package io.trivet.core.history;
 
+import static io.trivet.core.format.Formats.BYTES;
+import static io.trivet.core.format.Formats.LONG;
+import static io.trivet.core.format.Formats.fields;
+import static io.trivet.core.format.Formats.upTo;
+
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.PartitionMetadata;
+import io.trivet.core.format.Format;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +24,10 @@ public record HistoryRules(long version, List<HistoryRule> all) {
 
     /** Each write compares its key with all rules. */
     public static final int MAX_RULES = 64;
+
+    private static final Format<HistoryRule> RULE =
+            fields(HistoryRule.class, BYTES, upTo(HistoryRule.MAX_VERSIONS), LONG, LONG, LONG);
+    private static final Format<HistoryRules> FORMAT = fields(HistoryRules.class, LONG, RULE.list());
 
     /** Decodes the rules of one leader only when they have changed, because every write needs them. */
     public static final class Cache {
@@ -65,31 +75,14 @@ public record HistoryRules(long version, List<HistoryRule> all) {
 
     public Bytes encode() {
         ByteWriter out = new ByteWriter();
-        out.writeVarint(version);
-        out.writeList(all, (to, rule) -> {
-            to.writeBytes(rule.prefix());
-            to.writeVarint(rule.versions());
-            to.writeVarint(rule.ageMillis());
-            to.writeVarint(rule.since());
-            to.writeVarint(rule.enforcedAgeMillis());
-        });
+        FORMAT.write(out, this);
         return Bytes.of(out.toByteArray());
     }
 
     public static HistoryRules decode(Bytes bytes) {
         ByteReader in = new ByteReader(bytes.array());
-        HistoryRules rules =
-                bytes.isEmpty() ? NONE : new HistoryRules(in.readVarint(), in.readList(1, HistoryRules::readRule));
+        HistoryRules rules = bytes.isEmpty() ? NONE : FORMAT.read(in);
         in.requireEnd();
         return rules;
-    }
-
-    private static HistoryRule readRule(ByteReader in) {
-        return new HistoryRule(
-                in.readBytes(),
-                in.readVarint(HistoryRule.MAX_VERSIONS),
-                in.readVarint(),
-                in.readVarint(),
-                in.readVarint());
     }
 }

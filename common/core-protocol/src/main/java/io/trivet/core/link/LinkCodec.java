@@ -1,17 +1,29 @@
 package io.trivet.core.link;
 
+import static io.trivet.core.format.Formats.BALLOT;
+import static io.trivet.core.format.Formats.BOOLEAN;
+import static io.trivet.core.format.Formats.BYTES;
+import static io.trivet.core.format.Formats.FIXED_LONG;
+import static io.trivet.core.format.Formats.LONG;
+import static io.trivet.core.format.Formats.TEXT;
+import static io.trivet.core.format.Formats.fields;
+import static io.trivet.core.format.Formats.map;
+import static io.trivet.core.format.Formats.oneOf;
+import static io.trivet.core.sharing.SiteCodec.PLAN_VERSION;
+import static io.trivet.core.sharing.SiteCodec.SITE;
+
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
-import io.trivet.core.sharing.PartitionSharing;
+import io.trivet.core.format.Format;
+import io.trivet.core.format.Formats;
 import io.trivet.core.sharing.SiteCodec;
-import io.trivet.core.sharing.SitePlan;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The bytes of a link's messages. Reading throws an {@link IllegalArgumentException} if they are malformed. */
+/** The bytes of a link's messages and of its stored state. */
 public final class LinkCodec {
     private static final int INSTALL = 0;
     private static final int READ = 1;
@@ -22,86 +34,69 @@ public final class LinkCodec {
     /** A page has at most 509 rows. This leaves room for 97 versions and clock entries in each. */
     private static final int PAGE_ELEMENTS = 50_000;
 
+    private static final Format<PullCursor.Sent> SENT = fields(PullCursor.Sent.class, BYTES, BALLOT);
+    private static final Format<PullCursor> CURSOR =
+            fields(PullCursor.class, BALLOT, BALLOT, LONG, BYTES.optional(), SENT.optional());
+
+    // Within a site
+    public static final Format<LinkRequest> REQUEST = Formats.of(LinkCodec::writeRequest, LinkCodec::readRequest);
+    public static final Format<PullPage> PAGE = fields(PullPage.class, map(BYTES, SiteCodec.ROW), CURSOR, BOOLEAN);
+
+    // Between sites
+    public static final Format<PullResponder.Request> PULL =
+            fields(PullResponder.Request.class, PLAN_VERSION, FIXED_LONG, SITE, TEXT, SITE, CURSOR.list());
+    public static final Format<PullResponder.Response> PULLED =
+            Formats.of(LinkCodec::writePulled, LinkCodec::readPulled);
+
+    // Stored
+    private static final Format<LinkProgress.Position> POSITION = fields(LinkProgress.Position.class, CURSOR, LONG);
+    public static final Format<LinkProgress> PROGRESS = fields(LinkProgress.class, PLAN_VERSION, LONG, POSITION.list());
+    private static final Format<SiteReport.Link> LINK =
+            fields(SiteReport.Link.class, SITE, oneOf(List.of(SiteReport.State.values())), LONG, TEXT.optional());
+    static final Format<SiteReport> REPORT = fields(SiteReport.class, LONG, PLAN_VERSION, TEXT.optional(), LINK.list());
+
     private LinkCodec() {}
 
-    // ---------------------------------------------------------------- within a site
-
-    public static void writeLinkRequest(ByteWriter out, LinkRequest request) {
+    /** The partition comes before the code, so these requests have no table. */
+    private static void writeRequest(ByteWriter out, LinkRequest request) {
         out.writePartition(request.partition());
         if (request instanceof LinkRequest.Install install) {
             out.writeByte(INSTALL);
-            SiteCodec.writePlan(out, install.plan());
-            SiteCodec.writeSite(out, install.self());
+            SiteCodec.PLAN.write(out, install.plan());
+            SITE.write(out, install.self());
         } else if (request instanceof LinkRequest.Read read) {
             out.writeByte(READ);
             out.writeFixed(read.planHash());
-            read.cursor().write(out);
+            CURSOR.write(out, read.cursor());
         } else if (request instanceof LinkRequest.Acknowledge ack) {
             out.writeByte(ACKNOWLEDGE);
             out.writeFixed(ack.planHash());
-            SiteCodec.writeSite(out, ack.site());
-            out.writeBallot(ack.receipt().ballot());
-            out.writeVarint(ack.receipt().round());
+            SITE.write(out, ack.site());
+            SiteCodec.RECEIPT.write(out, ack.receipt());
         }
     }
 
-    public static LinkRequest readLinkRequest(ByteReader in) {
+    private static LinkRequest readRequest(ByteReader in) {
         int partition = in.readPartition();
         return switch (in.readByte()) {
-            case INSTALL -> new LinkRequest.Install(partition, SiteCodec.readPlan(in), SiteCodec.readSite(in));
-            case READ -> new LinkRequest.Read(partition, in.readFixedLong(), PullCursor.read(in));
+            case INSTALL -> new LinkRequest.Install(partition, SiteCodec.PLAN.read(in), SITE.read(in));
+            case READ -> new LinkRequest.Read(partition, in.readFixedLong(), CURSOR.read(in));
             case ACKNOWLEDGE ->
-                new LinkRequest.Acknowledge(
-                        partition,
-                        in.readFixedLong(),
-                        SiteCodec.readSite(in),
-                        new PartitionSharing.Receipt(in.readBallot(), in.readVarint()));
+                new LinkRequest.Acknowledge(partition, in.readFixedLong(), SITE.read(in), SiteCodec.RECEIPT.read(in));
             default -> throw ByteReader.malformed("unknown request of a link");
         };
     }
 
-    public static void writePage(ByteWriter out, PullPage page) {
-        out.writeMap(page.rows(), ByteWriter::writeBytes, SiteCodec::writeRow);
-        page.cursor().write(out);
-        out.writeBoolean(page.complete());
-    }
-
-    public static PullPage readPage(ByteReader in) {
-        return new PullPage(
-                in.readMap(ByteReader::readBytes, SiteCodec::readRow), PullCursor.read(in), in.readBoolean());
-    }
-
-    // ---------------------------------------------------------------- between sites
-
-    public static void writePull(ByteWriter out, PullResponder.Request request) {
-        out.writeVarint(request.planVersion());
-        out.writeFixed(request.planHash());
-        SiteCodec.writeSite(out, request.source());
-        out.writeString(request.cluster());
-        SiteCodec.writeSite(out, request.target());
-        out.writeList(request.cursors(), (to, cursor) -> cursor.write(to));
-    }
-
-    public static PullResponder.Request readPull(ByteReader in) {
-        return new PullResponder.Request(
-                in.readVarint(SitePlan.MAX_VERSION),
-                in.readFixedLong(),
-                SiteCodec.readSite(in),
-                in.readString(),
-                SiteCodec.readSite(in),
-                in.readList(1, PullCursor::read));
-    }
-
-    public static void writePulled(ByteWriter out, PullResponder.Response response) {
+    private static void writePulled(ByteWriter out, PullResponder.Response response) {
         out.writeVarint(response.round());
         out.writeList(response.received(), ByteWriter::writeBallot);
         out.writeVarint(response.partitions());
-        out.writeMap(response.pages(), ByteWriter::writePartition, LinkCodec::writePage);
+        out.writeMap(response.pages(), ByteWriter::writePartition, PAGE::write);
         out.writeOptional(response.failure(), ByteWriter::writeString);
     }
 
     /** Drops the last pages if their rows would need too much memory. The next pull asks for them again. */
-    public static PullResponder.Response readPulled(ByteReader in) {
+    private static PullResponder.Response readPulled(ByteReader in) {
         long round = in.readVarint();
         List<Ballot> received = in.allowElements(MAX_PARTITIONS).readList(1, ByteReader::readBallot);
         int partitions = in.readVarint(MAX_PARTITIONS);
@@ -112,7 +107,7 @@ public final class LinkCodec {
                 in.skipRest();
                 return new PullResponder.Response(round, received, partitions, pages, Optional.empty());
             }
-            pages.put(in.readPartition(), readPage(in));
+            pages.put(in.readPartition(), PAGE.read(in));
         }
         return new PullResponder.Response(round, received, partitions, pages, in.readOptional(ByteReader::readString));
     }

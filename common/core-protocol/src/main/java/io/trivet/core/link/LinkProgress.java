@@ -1,7 +1,5 @@
 package io.trivet.core.link;
 
-import io.trivet.core.data.ByteReader;
-import io.trivet.core.data.ByteWriter;
 import io.trivet.core.sharing.SitePlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,21 +56,5 @@ public record LinkProgress(int planVersion, long round, List<Position> positions
 
     List<PullCursor> cursors() {
         return positions.stream().map(Position::cursor).toList();
-    }
-
-    void write(ByteWriter out) {
-        out.writeVarint(planVersion);
-        out.writeVarint(round);
-        out.writeList(positions, (to, position) -> {
-            position.cursor.write(to);
-            to.writeVarint(position.round);
-        });
-    }
-
-    public static LinkProgress read(ByteReader in) {
-        return new LinkProgress(
-                in.readVarint(SitePlan.MAX_VERSION),
-                in.readVarint(),
-                in.readList(1, from -> new Position(PullCursor.read(from), from.readVarint())));
     }
 }

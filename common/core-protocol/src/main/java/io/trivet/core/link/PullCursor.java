@@ -1,8 +1,6 @@
 package io.trivet.core.link;
 
 import io.trivet.core.data.Ballot;
-import io.trivet.core.data.ByteReader;
-import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
 import java.util.Comparator;
 import java.util.Optional;
@@ -47,25 +45,5 @@ public record PullCursor(Ballot since, Ballot log, long sequence, Optional<Bytes
 
     PullCursor withScanFrom(Optional<Bytes> other) {
         return new PullCursor(since, log, sequence, other, sent);
-    }
-
-    void write(ByteWriter out) {
-        out.writeBallot(since);
-        out.writeBallot(log);
-        out.writeVarint(sequence);
-        out.writeOptional(scanFrom, ByteWriter::writeBytes);
-        out.writeOptional(sent, (to, part) -> {
-            to.writeBytes(part.end);
-            to.writeBallot(part.since);
-        });
-    }
-
-    static PullCursor read(ByteReader in) {
-        return new PullCursor(
-                in.readBallot(),
-                in.readBallot(),
-                in.readVarint(),
-                in.readOptional(ByteReader::readBytes),
-                in.readOptional(from -> new Sent(from.readBytes(), from.readBallot())));
     }
 }

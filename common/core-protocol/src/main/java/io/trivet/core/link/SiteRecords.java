@@ -62,12 +62,12 @@ public final class SiteRecords {
     }
 
     public Future<SiteReport> report() {
-        return read(REPORT, bytes -> SiteCodec.decode(bytes, SiteReport::read), SiteReport.NONE)
+        return read(REPORT, bytes -> SiteCodec.decode(bytes, LinkCodec.REPORT::read), SiteReport.NONE)
                 .map(Stored::value);
     }
 
     public Future<Void> storeReport(SiteReport report) {
-        return replace(REPORT, SiteCodec.encode(report, (out, value) -> value.write(out)), Precondition.NONE);
+        return replace(REPORT, SiteCodec.encode(report, LinkCodec.REPORT), Precondition.NONE);
     }
 
     /** Returns the number of the last round that has begun. */
@@ -81,12 +81,13 @@ public final class SiteRecords {
     }
 
     Future<Stored<LinkProgress>> progress(SiteId source, SiteId self) {
-        return read(linkKey(source, self), bytes -> SiteCodec.decode(bytes, LinkProgress::read), LinkProgress.NONE);
+        return read(
+                linkKey(source, self), bytes -> SiteCodec.decode(bytes, LinkCodec.PROGRESS::read), LinkProgress.NONE);
     }
 
     /** Fails if another node has stored its progress meanwhile. The round could otherwise fall. */
     Future<Void> storeProgress(SiteId source, SiteId self, LinkProgress progress, Precondition unchanged) {
-        Bytes encoded = SiteCodec.encode(progress, (out, value) -> value.write(out));
+        Bytes encoded = SiteCodec.encode(progress, LinkCodec.PROGRESS);
         return encoded.length() > MAX_PROGRESS_BYTES
                 ? Future.failedFuture(new LinkException("the cursors of the site " + source + " are too large"))
                 : replace(linkKey(source, self), encoded, unchanged);

@@ -1,11 +1,7 @@
 package io.trivet.core.link;
 
-import io.trivet.core.data.ByteReader;
-import io.trivet.core.data.ByteWriter;
-import io.trivet.core.sharing.SiteCodec;
 import io.trivet.core.sharing.SiteId;
 import io.trivet.core.sharing.SiteOffer;
-import io.trivet.core.sharing.SitePlan;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,33 +40,5 @@ public record SiteReport(long at, int planVersion, Optional<String> obstacle, Li
 
     public Optional<Link> link(SiteId source) {
         return links.stream().filter(link -> link.source.equals(source)).findAny();
-    }
-
-    void write(ByteWriter out) {
-        out.writeVarint(at);
-        out.writeVarint(planVersion);
-        out.writeOptional(obstacle, ByteWriter::writeString);
-        out.writeList(links, (to, link) -> {
-            SiteCodec.writeSite(to, link.source);
-            to.writeByte(link.state.ordinal());
-            to.writeVarint(link.completeAt);
-            to.writeOptional(link.error, ByteWriter::writeString);
-        });
-    }
-
-    static SiteReport read(ByteReader in) {
-        return new SiteReport(
-                in.readVarint(),
-                in.readVarint(SitePlan.MAX_VERSION),
-                in.readOptional(ByteReader::readString),
-                in.readList(1, SiteReport::readLink));
-    }
-
-    private static Link readLink(ByteReader in) {
-        return new Link(
-                SiteCodec.readSite(in),
-                State.values()[in.readByte(State.DOWN.ordinal())],
-                in.readVarint(),
-                in.readOptional(ByteReader::readString));
     }
 }

@@ -49,7 +49,7 @@ public record SharedRow(VectorClock clock, VectorClock after, List<Version> vers
                                 versions.stream().map(Version::site).toList())
                         .flatMap(Collection::stream)
                         .allMatch(site -> site.name().length() <= MAX_NAME_CHARS)
-                && SiteCodec.encode(this, SiteCodec::writeRow).length() <= MAX_BYTES;
+                && SiteCodec.encode(this, SiteCodec.ROW).length() <= MAX_BYTES;
     }
 
     /** That site has this row or a later one. A row without versions may instead have expired elsewhere. */

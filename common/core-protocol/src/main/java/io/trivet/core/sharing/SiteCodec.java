@@ -1,13 +1,21 @@
 package io.trivet.core.sharing;
 
+import static io.trivet.core.format.Formats.BALLOT;
+import static io.trivet.core.format.Formats.BYTES;
+import static io.trivet.core.format.Formats.EXPIRY;
+import static io.trivet.core.format.Formats.FIXED_LONG;
+import static io.trivet.core.format.Formats.LONG;
+import static io.trivet.core.format.Formats.TEXT;
+import static io.trivet.core.format.Formats.fields;
+import static io.trivet.core.format.Formats.map;
+import static io.trivet.core.format.Formats.upTo;
+
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
-import java.util.List;
+import io.trivet.core.format.Format;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /** The bytes of this package's types. Decoding throws an {@link IllegalArgumentException} if they are malformed. */
@@ -15,12 +23,39 @@ public final class SiteCodec {
     /** The first byte of everything that a site stores, or sends to another site. */
     public static final int FORMAT = 1;
 
+    public static final Format<Integer> PLAN_VERSION = upTo(SitePlan.MAX_VERSION);
+    public static final Format<SiteId> SITE = fields(SiteId.class, TEXT, PLAN_VERSION);
+
+    private static final Format<SitePlan.Prefix> PREFIX =
+            fields(SitePlan.Prefix.class, BYTES, SITE.optional(), PLAN_VERSION, PLAN_VERSION);
+    public static final Format<SitePlan> PLAN = fields(SitePlan.class, PLAN_VERSION, map(SITE, TEXT), PREFIX.list());
+
+    private static final Format<ProposedPlan> PROPOSAL =
+            fields(ProposedPlan.class, TEXT, TEXT, map(TEXT, TEXT.list()), map(TEXT, TEXT.optional()));
+    static final Format<SiteOffer> OFFER = fields(SiteOffer.class, PLAN, PROPOSAL);
+
+    public static final Format<PartitionSharing.Receipt> RECEIPT = fields(PartitionSharing.Receipt.class, BALLOT, LONG);
+    private static final Format<PartitionSharing> SHARING =
+            fields(PartitionSharing.class, PLAN, FIXED_LONG, SITE, BALLOT, PLAN_VERSION, LONG, map(SITE, RECEIPT));
+
+    private static final Format<VectorClock> CLOCK = fields(VectorClock.class, map(SITE, LONG));
+    private static final Format<Version> VERSION =
+            fields(Version.class, SITE, LONG, LONG, EXPIRY, fields(KeyState.Content.Value.class, BYTES, TEXT));
+    public static final Format<SharedRow> ROW = fields(SharedRow.class, CLOCK, CLOCK, VERSION.list())
+            .requiring(
+                    row -> row.versions().stream().allMatch(row.clock()::covers), "a version that its own clock lacks");
+
+    private static final Format<StoredVersions.Origin> ORIGIN = fields(StoredVersions.Origin.class, SITE, LONG, LONG);
+    private static final Format<StoredVersions> STORED =
+            fields(StoredVersions.class, PLAN_VERSION, ROW, ORIGIN.optional());
+    private static final Format<PulledRow> PULLED = fields(PulledRow.class, FIXED_LONG, SITE, LONG, ROW);
+
     private SiteCodec() {}
 
-    public static <T> Bytes encode(T value, BiConsumer<ByteWriter, T> write) {
+    public static <T> Bytes encode(T value, Format<T> format) {
         ByteWriter out = new ByteWriter();
         out.writeByte(FORMAT);
-        write.accept(out, value);
+        format.write(out, value);
         return Bytes.of(out.toByteArray());
     }
 
@@ -32,157 +67,32 @@ public final class SiteCodec {
         return value;
     }
 
-    // ---------------------------------------------------------------- plans
-
-    public static void writePlan(ByteWriter out, SitePlan plan) {
-        out.writeVarint(plan.version());
-        writeBySite(out, plan.sites(), ByteWriter::writeString);
-        out.writeList(plan.prefixes(), (to, prefix) -> {
-            to.writeBytes(prefix.start());
-            to.writeOptional(prefix.home(), SiteCodec::writeSite);
-            to.writeVarint(prefix.sharedIn());
-            to.writeVarint(prefix.homeSince());
-        });
-    }
-
-    public static SitePlan readPlan(ByteReader in) {
-        return new SitePlan(
-                readPlanVersion(in),
-                readBySite(in, ByteReader::readString),
-                in.readList(
-                        1,
-                        from -> new SitePlan.Prefix(
-                                from.readBytes(),
-                                from.readOptional(SiteCodec::readSite),
-                                readPlanVersion(from),
-                                readPlanVersion(from))));
-    }
-
-    private static int readPlanVersion(ByteReader in) {
-        return in.readVarint(SitePlan.MAX_VERSION);
-    }
-
     static Bytes encode(PartitionSharing sharing) {
-        return encode(sharing, SiteCodec::writeSharing);
-    }
-
-    private static void writeSharing(ByteWriter out, PartitionSharing sharing) {
-        writePlan(out, sharing.plan());
-        out.writeFixed(sharing.planHash());
-        writeSite(out, sharing.self());
-        out.writeBallot(sharing.installedUnder());
-        out.writeVarint(sharing.homeUpTo());
-        out.writeVarint(sharing.purgedHomeNumber());
-        writeBySite(out, sharing.receipts(), (to, receipt) -> {
-            to.writeBallot(receipt.ballot());
-            to.writeVarint(receipt.round());
-        });
+        return encode(sharing, SHARING);
     }
 
     static PartitionSharing decodeSharing(Bytes bytes) {
-        return decode(
-                bytes,
-                in -> new PartitionSharing(
-                        readPlan(in),
-                        in.readFixedLong(),
-                        readSite(in),
-                        in.readBallot(),
-                        readPlanVersion(in),
-                        in.readVarint(),
-                        readBySite(in, from -> new PartitionSharing.Receipt(from.readBallot(), from.readVarint()))));
+        return decode(bytes, SHARING::read);
     }
-
-    // ---------------------------------------------------------------- rows
 
     static Bytes encode(StoredVersions stored) {
-        return encode(stored, SiteCodec::writeStored);
-    }
-
-    private static void writeStored(ByteWriter out, StoredVersions stored) {
-        out.writeVarint(stored.validFrom());
-        writeRow(out, stored.hidden());
-        out.writeOptional(stored.shown(), (to, origin) -> {
-            writeSite(to, origin.site());
-            to.writeVarint(origin.count());
-            to.writeVarint(origin.writtenAt());
-        });
+        return encode(stored, STORED);
     }
 
     static StoredVersions decodeStored(Bytes bytes) {
-        return decode(
-                bytes,
-                in -> new StoredVersions(
-                        readPlanVersion(in),
-                        readRow(in),
-                        in.readOptional(from ->
-                                new StoredVersions.Origin(readSite(from), from.readVarint(), from.readVarint()))));
+        return decode(bytes, STORED::read);
     }
 
     static Bytes encode(PulledRow pulled) {
-        return encode(pulled, SiteCodec::writePulled);
-    }
-
-    private static void writePulled(ByteWriter out, PulledRow pulled) {
-        out.writeFixed(pulled.planHash());
-        writeSite(out, pulled.source());
-        out.writeVarint(pulled.round());
-        writeRow(out, pulled.row());
+        return encode(pulled, PULLED);
     }
 
     /** Returns empty for malformed bytes. An exception would end the leadership of the key's partition. */
     static Optional<PulledRow> decodePulled(Bytes bytes) {
         try {
-            return Optional.of(
-                    decode(bytes, in -> new PulledRow(in.readFixedLong(), readSite(in), in.readVarint(), readRow(in))));
+            return Optional.of(decode(bytes, PULLED::read));
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
-    }
-
-    public static void writeRow(ByteWriter out, SharedRow row) {
-        writeBySite(out, row.clock().counts(), ByteWriter::writeVarint);
-        writeBySite(out, row.after().counts(), ByteWriter::writeVarint);
-        out.writeList(row.versions(), (to, version) -> {
-            writeSite(to, version.site());
-            to.writeVarint(version.count());
-            to.writeVarint(version.writtenAt());
-            to.writeExpiry(version.expiresAt());
-            to.writeBytes(version.value().bytes());
-            to.writeString(version.value().mediaType());
-        });
-    }
-
-    public static SharedRow readRow(ByteReader in) {
-        VectorClock clock = new VectorClock(readBySite(in, ByteReader::readVarint));
-        VectorClock after = new VectorClock(readBySite(in, ByteReader::readVarint));
-        List<Version> versions = in.readList(
-                1,
-                from -> new Version(
-                        readSite(from),
-                        from.readVarint(),
-                        from.readVarint(),
-                        from.readExpiry(),
-                        new KeyState.Content.Value(from.readBytes(), from.readString())));
-        ByteReader.require(versions.stream().allMatch(clock::covers), "a version that its own clock lacks");
-        return new SharedRow(clock, after, versions);
-    }
-
-    // ---------------------------------------------------------------- sites
-
-    public static void writeSite(ByteWriter out, SiteId site) {
-        out.writeString(site.name());
-        out.writeVarint(site.joinedIn());
-    }
-
-    public static SiteId readSite(ByteReader in) {
-        return new SiteId(in.readString(), readPlanVersion(in));
-    }
-
-    private static <T> void writeBySite(ByteWriter out, SortedMap<SiteId, T> values, BiConsumer<ByteWriter, T> write) {
-        out.writeMap(values, SiteCodec::writeSite, write);
-    }
-
-    private static <T> SortedMap<SiteId, T> readBySite(ByteReader in, Function<ByteReader, T> read) {
-        return in.readMap(SiteCodec::readSite, read);
     }
 }

@@ -1,7 +1,5 @@
 package io.trivet.core.sharing;
 
-import io.trivet.core.data.ByteReader;
-import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
 import java.util.List;
 import java.util.Map;
@@ -19,30 +17,10 @@ public record SiteOffer(SitePlan plan, ProposedPlan proposal) {
     }
 
     public Bytes encode() {
-        return SiteCodec.encode(this, (out, offer) -> {
-            SiteCodec.writePlan(out, plan);
-            out.writeString(proposal.self());
-            out.writeString(proposal.cluster());
-            out.writeMap(
-                    proposal.urls(),
-                    ByteWriter::writeString,
-                    (to, urls) -> to.writeList(urls, ByteWriter::writeString));
-            out.writeMap(
-                    proposal.homes(),
-                    ByteWriter::writeString,
-                    (to, home) -> to.writeOptional(home, ByteWriter::writeString));
-        });
+        return SiteCodec.encode(this, SiteCodec.OFFER);
     }
 
     public static SiteOffer decode(Bytes bytes) {
-        return SiteCodec.decode(bytes, in -> new SiteOffer(SiteCodec.readPlan(in), readProposal(in)));
-    }
-
-    private static ProposedPlan readProposal(ByteReader in) {
-        return new ProposedPlan(
-                in.readString(),
-                in.readString(),
-                in.readMap(ByteReader::readString, from -> from.readList(1, ByteReader::readString)),
-                in.readMap(ByteReader::readString, from -> from.readOptional(ByteReader::readString)));
+        return SiteCodec.decode(bytes, SiteCodec.OFFER::read);
     }
 }

@@ -183,7 +183,7 @@ public record SitePlan(int version, SortedMap<SiteId, String> sites, List<Prefix
     public long hash() {
         // The format byte is left out, because sites of different releases compare this hash.
         ByteWriter out = new ByteWriter();
-        SiteCodec.writePlan(out, this);
+        SiteCodec.PLAN.write(out, this);
         return KeyHash.hash(out.toByteArray());
     }
 }

@@ -2,9 +2,17 @@ package io.trivet.core.topology;
 
 import static io.trivet.core.data.ByteReader.malformed;
 import static io.trivet.core.data.ByteReader.require;
+import static io.trivet.core.format.Formats.ID;
+import static io.trivet.core.format.Formats.LONG;
+import static io.trivet.core.format.Formats.TEXT;
+import static io.trivet.core.format.Formats.fields;
+import static io.trivet.core.format.Formats.oneOf;
+import static io.trivet.core.format.Formats.upTo;
 
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
+import io.trivet.core.format.Format;
+import io.trivet.core.format.Formats;
 import io.trivet.core.upgrade.Release;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -21,11 +29,19 @@ public final class ClusterMapCodec {
     private static final byte MAP_UPDATE = 0;
     private static final byte DIFF_UPDATE = 1;
 
-    private static final int MIN_WORKER_BYTES = 23;
-    private static final int MIN_ASSIGNMENT_BYTES = 5;
+    public static final Format<Integer> WORKER = upTo(WorkerSet.MAX_NUMBER);
+    public static final Format<WorkerSet> WORKERS =
+            Formats.of(ClusterMapCodec::writeWorkerSet, ClusterMapCodec::readWorkerSet);
+    public static final Format<PartitionConfig> CONFIG =
+            Formats.of(3, ClusterMapCodec::writeConfig, ClusterMapCodec::readConfig);
 
-    private static final List<WorkerInfo.State> STATES =
-            List.of(WorkerInfo.State.ACTIVE, WorkerInfo.State.DRAINING, WorkerInfo.State.REMOVED);
+    private static final Format<Long> NON_NEGATIVE = LONG.requiring(value -> value >= 0, "number out of range");
+    private static final Format<WorkerInfo.State> STATE =
+            oneOf(List.of(WorkerInfo.State.ACTIVE, WorkerInfo.State.DRAINING, WorkerInfo.State.REMOVED));
+    private static final Format<List<WorkerInfo>> WORKER_INFOS = fields(
+                    WorkerInfo.class, WORKER, ID, TEXT, NON_NEGATIVE, NON_NEGATIVE, STATE, TEXT, TEXT)
+            .list();
+    private static final Format<ClusterMap.Assignment> ASSIGNMENT = fields(ClusterMap.Assignment.class, CONFIG, WORKER);
 
     private ClusterMapCodec() {}
 
@@ -40,8 +56,8 @@ public final class ClusterMapCodec {
     public static byte[] encode(ClusterMap map) {
         ByteWriter out = new ByteWriter();
         writeHeader(out, map.header());
-        out.writeList(map.workers(), ClusterMapCodec::writeWorker);
-        out.writeList(map.partitions(), ClusterMapCodec::writeAssignment);
+        WORKER_INFOS.write(out, map.workers());
+        ASSIGNMENT.list().write(out, map.partitions());
         writeConfig(out, map.mapVoters());
         writeUsers(out, map.users());
         return out.toByteArray();
@@ -56,8 +72,8 @@ public final class ClusterMapCodec {
         ByteReader in = new ByteReader(bytes);
         ClusterMap map = new ClusterMap(
                 readHeader(in, reader),
-                in.readList(MIN_WORKER_BYTES, ClusterMapCodec::readWorker),
-                in.readList(MIN_ASSIGNMENT_BYTES, ClusterMapCodec::readAssignment),
+                WORKER_INFOS.read(in),
+                ASSIGNMENT.list().read(in),
                 readConfig(in),
                 readUsers(in, bytes.length));
         in.requireEnd();
@@ -83,23 +99,23 @@ public final class ClusterMapCodec {
         return new ClusterMap.Header(
                 clusterVersion,
                 in.readUuid(),
-                readNonNegative(in),
+                NON_NEGATIVE.read(in),
                 new ClusterPolicy(in.readVarint(Integer.MAX_VALUE), in.readList(1, ByteReader::readString)),
                 in.readVarint(WorkerSet.CONTROLLER_BIT),
-                readNonNegative(in));
+                NON_NEGATIVE.read(in));
     }
 
     public static byte[] encodeDiff(ClusterMapDiff diff) {
         ByteWriter out = new ByteWriter();
         writeHeader(out, diff.header());
         out.writeVarint(diff.baseVersion());
-        out.writeList(diff.changedWorkers(), ClusterMapCodec::writeWorker);
+        WORKER_INFOS.write(out, diff.changedWorkers());
         writeWorkerSet(out, diff.forgottenWorkers());
         out.writeVarint(diff.changedPartitions().size());
         int next = 0;
         for (ClusterMapDiff.ChangedPartition changed : diff.changedPartitions()) {
             out.writeVarint(changed.partition() - next);
-            writeAssignment(out, changed.assignment());
+            ASSIGNMENT.write(out, changed.assignment());
             next = changed.partition() + 1;
         }
         writeConfig(out, diff.mapVoters());
@@ -111,8 +127,8 @@ public final class ClusterMapCodec {
         ByteReader in = new ByteReader(bytes);
         ClusterMapDiff diff = new ClusterMapDiff(
                 readHeader(in, Release.OWN),
-                readNonNegative(in),
-                in.readList(MIN_WORKER_BYTES, ClusterMapCodec::readWorker),
+                NON_NEGATIVE.read(in),
+                WORKER_INFOS.read(in),
                 readWorkerSet(in),
                 readChangedPartitions(in),
                 readConfig(in),
@@ -122,12 +138,12 @@ public final class ClusterMapCodec {
     }
 
     private static List<ClusterMapDiff.ChangedPartition> readChangedPartitions(ByteReader in) {
-        int count = in.readCount(1 + MIN_ASSIGNMENT_BYTES);
+        int count = in.readCount(1 + ASSIGNMENT.minBytes());
         List<ClusterMapDiff.ChangedPartition> changed = new ArrayList<>(count);
         int next = 0;
         for (int i = 0; i < count; i++) {
             int partition = next + in.readVarint(ClusterMap.MAX_PARTITIONS - 1 - next);
-            changed.add(new ClusterMapDiff.ChangedPartition(partition, readAssignment(in)));
+            changed.add(new ClusterMapDiff.ChangedPartition(partition, ASSIGNMENT.read(in)));
             next = partition + 1;
         }
         return changed;
@@ -174,56 +190,18 @@ public final class ClusterMapCodec {
         return new StoredUsers(version, in.readBytes());
     }
 
-    private static void writeWorker(ByteWriter out, WorkerInfo worker) {
-        out.writeVarint(worker.number());
-        out.writeUuid(worker.identity());
-        out.writeString(worker.name());
-        out.writeVarint(worker.incarnation());
-        out.writeVarint(worker.commitCount());
-        out.writeByte(STATES.indexOf(worker.state()));
-        out.writeString(worker.address());
-        out.writeString(worker.zone());
-    }
-
-    private static WorkerInfo readWorker(ByteReader in) {
-        return new WorkerInfo(
-                in.readVarint(WorkerSet.MAX_NUMBER),
-                in.readUuid(),
-                in.readString(),
-                readNonNegative(in),
-                readNonNegative(in),
-                STATES.get(in.readVarint(STATES.size() - 1)),
-                in.readString(),
-                in.readString());
-    }
-
-    private static void writeAssignment(ByteWriter out, ClusterMap.Assignment assignment) {
-        writeConfig(out, assignment.config());
-        out.writeVarint(assignment.preferredLeader());
-    }
-
-    private static ClusterMap.Assignment readAssignment(ByteReader in) {
-        return new ClusterMap.Assignment(readConfig(in), in.readVarint(WorkerSet.MAX_NUMBER));
-    }
-
-    private static long readNonNegative(ByteReader in) {
-        long value = in.readVarint();
-        require(value >= 0, "number out of range");
-        return value;
-    }
-
-    public static void writeConfig(ByteWriter out, PartitionConfig config) {
+    private static void writeConfig(ByteWriter out, PartitionConfig config) {
         out.writeVarint(config.epoch());
         writeWorkerSet(out, config.voters());
         writeWorkerSet(out, config.nextVoters());
     }
 
-    public static PartitionConfig readConfig(ByteReader in) {
+    private static PartitionConfig readConfig(ByteReader in) {
         return new PartitionConfig(in.readVarint(PartitionConfig.MAX_EPOCH), readWorkerSet(in), readWorkerSet(in));
     }
 
     /** Writes the gaps between the sorted worker numbers, because they take fewer bytes than the numbers. */
-    public static void writeWorkerSet(ByteWriter out, WorkerSet set) {
+    private static void writeWorkerSet(ByteWriter out, WorkerSet set) {
         out.writeVarint(set.size());
         int next = 0;
         for (int i = 0; i < set.size(); i++) {
@@ -232,7 +210,7 @@ public final class ClusterMapCodec {
         }
     }
 
-    public static WorkerSet readWorkerSet(ByteReader in) {
+    private static WorkerSet readWorkerSet(ByteReader in) {
         int[] numbers = new int[in.readCount(1)];
         int next = 0;
         for (int i = 0; i < numbers.length; i++) {

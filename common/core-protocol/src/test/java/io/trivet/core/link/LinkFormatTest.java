@@ -7,8 +7,7 @@ import static io.trivet.fixture.FixedValues.PAGE;
 import static io.trivet.fixture.FixedValues.TIME;
 import static io.trivet.fixture.FixedValues.US;
 
-import io.trivet.core.data.ByteReader;
-import io.trivet.core.data.ByteWriter;
+import io.trivet.core.format.Format;
 import io.trivet.core.sharing.SiteCodec;
 import io.trivet.fixture.SampleFile;
 import io.trivet.fixture.SampleFormat;
@@ -20,35 +19,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Checks the samples of the messages between sites, and of the stored state of their links. */
 final class LinkFormatTest {
 
-    private static <T> SampleFormat<T> format(BiConsumer<ByteWriter, T> write, Function<ByteReader, T> read) {
-        return SampleFormat.ofBytes(value -> SiteCodec.encode(value, write), bytes -> SiteCodec.decode(bytes, read));
+    private static <T> SampleFormat<T> format(Format<T> format) {
+        return SampleFormat.ofBytes(
+                value -> SiteCodec.encode(value, format), bytes -> SiteCodec.decode(bytes, format::read));
     }
 
     @Test
     void links() throws IOException {
         SampleFile file = new SampleFile(1, "links");
         file.add(
-                format(LinkCodec::writePull, LinkCodec::readPull),
+                format(LinkCodec.PULL),
                 "pull",
                 new PullResponder.Request(5, -1, EU, "cluster-a", US, List.of(PullCursor.START, CURSOR)));
         file.add(
-                format(LinkCodec::writePulled, LinkCodec::readPulled),
+                format(LinkCodec.PULLED),
                 "pulled",
                 new PullResponder.Response(
                         12, List.of(BALLOT), 128, new TreeMap<>(Map.of(3, PAGE)), Optional.of("late")));
         file.add(
-                format((out, progress) -> progress.write(out), LinkProgress::read),
+                format(LinkCodec.PROGRESS),
                 "progress",
                 new LinkProgress(5, 12, List.of(new LinkProgress.Position(CURSOR, 13))));
         file.addEach(
-                format((out, report) -> report.write(out), SiteReport::read),
+                format(LinkCodec.REPORT),
                 "report",
                 SiteReport.State.values(),
                 state -> new SiteReport(

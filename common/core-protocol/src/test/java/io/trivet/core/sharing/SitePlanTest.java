@@ -84,7 +84,7 @@ class SitePlanTest {
 
     @Test
     void twoPlansWithOneVersionDiffer() {
-        assertEquals(FIRST, SiteCodec.decode(SiteCodec.encode(FIRST, SiteCodec::writePlan), SiteCodec::readPlan));
+        assertEquals(FIRST, SiteCodec.decode(SiteCodec.encode(FIRST, SiteCodec.PLAN), SiteCodec.PLAN::read));
         assertNotEquals(FIRST.hash(), SitePlan.NONE.next(CLUSTERS, homes("us")).hash());
     }
 

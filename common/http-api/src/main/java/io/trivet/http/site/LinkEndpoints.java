@@ -69,7 +69,7 @@ public final class LinkEndpoints {
                     return new PullResponder(records, backend.linkRequests(), site, LinkSettings.DEFAULTS)
                             .pull(pull, () -> scheduler.nowMillis() > deadline);
                 })
-                .map(response -> binary(SiteCodec.encode(response, LinkCodec::writePulled)))
+                .map(response -> binary(SiteCodec.encode(response, LinkCodec.PULLED)))
                 .recover(SiteAccess::unavailable);
     }
 
@@ -89,7 +89,7 @@ public final class LinkEndpoints {
 
     private static PullResponder.Request parse(byte[] body, int maxCursors) {
         try {
-            return SiteCodec.decode(Bytes.of(body), in -> LinkCodec.readPull(in.allowElements(maxCursors)));
+            return SiteCodec.decode(Bytes.of(body), in -> LinkCodec.PULL.read(in.allowElements(maxCursors)));
         } catch (IllegalArgumentException malformed) {
             throw JsonReader.malformed("The body is not the request of a linked site.");
         }

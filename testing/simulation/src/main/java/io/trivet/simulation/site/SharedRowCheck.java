@@ -5,6 +5,7 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.link.LinkCodec;
 import io.trivet.core.link.LinkProgress;
 import io.trivet.core.link.PullResponder;
 import io.trivet.core.link.SiteRecords;
@@ -115,7 +116,8 @@ final class SharedRowCheck {
             run.allSites().stream()
                     .filter(source ->
                             SiteRecords.linkKey(source.id(), site.id()).equals(key))
-                    .forEach(source -> onProgress(site, source, key, SiteCodec.decode(value(row), LinkProgress::read)));
+                    .forEach(source ->
+                            onProgress(site, source, key, SiteCodec.decode(value(row), LinkCodec.PROGRESS::read)));
         } else if (row.stamp().isAbove(held(site, key).stamp)) {
             held(site, key).stamp = row.stamp();
             held(site, key).stored = Optional.of(row);

@@ -1,4 +1,4 @@
-package io.trivet.transport.message;
+package io.trivet.core.format;
 
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;

@@ -1,4 +1,4 @@
-package io.trivet.transport.message;
+package io.trivet.core.format;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.ByteReader;
@@ -7,7 +7,6 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowCodec;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.topology.WorkerSet;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -15,62 +14,61 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * The formats of the fields that many messages have, and the methods that create other formats.
+ * The formats of the fields that many records have, and the methods that create other formats.
  * Numbers have a variable length, except for {@link #FIXED_LONG}, which suits hashes and negative numbers.
  */
-final class Formats {
-    static final Format<Boolean> BOOLEAN = of(ByteWriter::writeBoolean, ByteReader::readBoolean);
-    static final Format<Integer> INT = upTo(Integer.MAX_VALUE);
-    static final Format<Long> LONG = of(ByteWriter::writeVarint, ByteReader::readVarint);
-    static final Format<Long> FIXED_LONG = of(8, ByteWriter::writeFixed, ByteReader::readFixedLong);
-    static final Format<Long> EXPIRY = of(ByteWriter::writeExpiry, ByteReader::readExpiry);
-    static final Format<Integer> PARTITION = of(ByteWriter::writePartition, ByteReader::readPartition);
-    static final Format<Bytes> BYTES = of(ByteWriter::writeBytes, ByteReader::readBytes);
-    static final Format<String> TEXT = of(ByteWriter::writeString, ByteReader::readString);
-    static final Format<UUID> ID = of(16, ByteWriter::writeUuid, ByteReader::readUuid);
-    static final Format<Ballot> BALLOT = of(8, ByteWriter::writeBallot, ByteReader::readBallot);
-    static final Format<RowStamp> STAMP = of(9, ByteWriter::writeStamp, ByteReader::readStamp);
-    static final Format<Row> ROW = of(RowCodec.MIN_BYTES, RowCodec::write, RowCodec::read);
-    static final Format<Integer> WORKER = upTo(WorkerSet.MAX_NUMBER);
+public final class Formats {
+    public static final Format<Boolean> BOOLEAN = of(ByteWriter::writeBoolean, ByteReader::readBoolean);
+    public static final Format<Integer> INT = upTo(Integer.MAX_VALUE);
+    public static final Format<Long> LONG = of(ByteWriter::writeVarint, ByteReader::readVarint);
+    public static final Format<Long> FIXED_LONG = of(8, ByteWriter::writeFixed, ByteReader::readFixedLong);
+    public static final Format<Long> EXPIRY = of(ByteWriter::writeExpiry, ByteReader::readExpiry);
+    public static final Format<Integer> PARTITION = of(ByteWriter::writePartition, ByteReader::readPartition);
+    public static final Format<Bytes> BYTES = of(ByteWriter::writeBytes, ByteReader::readBytes);
+    public static final Format<String> TEXT = of(ByteWriter::writeString, ByteReader::readString);
+    public static final Format<UUID> ID = of(16, ByteWriter::writeUuid, ByteReader::readUuid);
+    public static final Format<Ballot> BALLOT = of(8, ByteWriter::writeBallot, ByteReader::readBallot);
+    public static final Format<RowStamp> STAMP = of(9, ByteWriter::writeStamp, ByteReader::readStamp);
+    public static final Format<Row> ROW = of(RowCodec.MIN_BYTES, RowCodec::write, RowCodec::read);
 
     /** Unlike {@link #INT}, this format allows -1 for "none". */
-    static final Format<Integer> INDEX = PARTITION;
+    public static final Format<Integer> INDEX = PARTITION;
 
     private Formats() {}
 
     /** Writes all components of a record in their order, each in its own format. */
-    static <T> Format<T> fields(Class<T> record, Format<?>... formats) {
+    public static <T> Format<T> fields(Class<T> record, Format<?>... formats) {
         return new RecordFormat<>(record, formats);
     }
 
-    static Format<Integer> upTo(int max) {
+    public static Format<Integer> upTo(int max) {
         return of((out, value) -> out.writeVarint(value), in -> in.readVarint(max));
     }
 
     /** Writes the index of the constant in this list. */
-    static <T> Format<T> oneOf(List<T> constants) {
+    public static <T> Format<T> oneOf(List<T> constants) {
         return of(
                 (out, value) -> out.writeByte(constants.indexOf(value)),
                 in -> constants.get(in.readByte(constants.size() - 1)));
     }
 
-    static <K extends Comparable<K>, V> Format<Map<K, V>> map(Format<K> keys, Format<V> values) {
+    public static <K extends Comparable<K>, V> Format<Map<K, V>> map(Format<K> keys, Format<V> values) {
         return of(
                 (out, map) -> out.writeMap(map, keys::write, values::write),
                 in -> in.readMap(keys::read, values::read));
     }
 
     /** Leaves a field out, because it has this value. A short or older form of a message needs that. */
-    static <T> Format<T> always(T value) {
+    public static <T> Format<T> always(T value) {
         return new Constant<>(value);
     }
 
     /** Wraps a pair of methods, for bytes that do not follow the components of a record. */
-    static <T> Format<T> of(BiConsumer<ByteWriter, T> writer, Function<ByteReader, T> reader) {
+    public static <T> Format<T> of(BiConsumer<ByteWriter, T> writer, Function<ByteReader, T> reader) {
         return of(1, writer, reader);
     }
 
-    static <T> Format<T> of(int minBytes, BiConsumer<ByteWriter, T> writer, Function<ByteReader, T> reader) {
+    public static <T> Format<T> of(int minBytes, BiConsumer<ByteWriter, T> writer, Function<ByteReader, T> reader) {
         return new Methods<>(minBytes, writer, reader);
     }
 

@@ -1,4 +1,4 @@
-package io.trivet.transport.message;
+package io.trivet.core.format;
 
 import static io.trivet.core.data.ByteReader.malformed;
 
@@ -16,7 +16,7 @@ import java.util.Map;
  * <p>A record may have several lines, such as a short form and an extended form. It is written with the first line
  * that {@linkplain Format#fits fits}. The reader rejects any other form, so each value has exactly one encoding.
  */
-final class FormatTable<T> implements Format<T> {
+public final class FormatTable<T> implements Format<T> {
     private final String subject;
     private final List<Line<T>> byCode = new ArrayList<>(Collections.nCopies(256, null));
     private final Map<Class<?>, List<Line<T>>> byRecord = new HashMap<>();
@@ -24,13 +24,13 @@ final class FormatTable<T> implements Format<T> {
     private record Line<T>(int code, Format<T> format, boolean isFirstForm) {}
 
     /** @param subject names the interface in error messages */
-    FormatTable(String subject) {
+    public FormatTable(String subject) {
         this.subject = subject;
     }
 
     /** Adds a line with one format for each component of the record. Call this only where you declare the table. */
     @SuppressWarnings("unchecked")
-    FormatTable<T> add(int code, Class<? extends T> record, Format<?>... formats) {
+    public FormatTable<T> add(int code, Class<? extends T> record, Format<?>... formats) {
         byRecord.putIfAbsent(record, new ArrayList<>());
         List<Line<T>> forms = byRecord.get(record);
         Line<T> line = new Line<>(code, (Format<T>) Formats.fields(record, formats), forms.isEmpty());
@@ -54,7 +54,7 @@ final class FormatTable<T> implements Format<T> {
     }
 
     /** Reads the components, if the caller has already read the code. */
-    T read(int code, ByteReader in) {
+    public T read(int code, ByteReader in) {
         Line<T> line = byCode.get(code);
         if (line == null) {
             throw malformed("unknown " + subject);

@@ -1,4 +1,4 @@
-package io.trivet.transport.message;
+package io.trivet.core.format;
 
 import static io.trivet.core.data.ByteReader.require;
 
