@@ -17,19 +17,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Renders the cluster's state for the page, with one method for each topic of the event stream. */
-final class ClusterStateJson {
+record ClusterStateJson(ClusterInfo cluster) {
     private static final int LATENCY_STEP_MICROS = 100;
     private static final int NO_LEADER = -1;
 
     /** These fields change often, and each change would send all nodes to the page again. */
     private static final List<String> UNSHOWN_FIELDS =
             List.of("heartbeat_age_ms", "bytes", "verified_count", "map_version");
-
-    private final ClusterInfo cluster;
-
-    ClusterStateJson(ClusterInfo cluster) {
-        this.cluster = cluster;
-    }
 
     /** @param nodes the result of {@link #nodes}, which has all facts that the verdict needs */
     JsonObject cluster(JsonArray nodes) {

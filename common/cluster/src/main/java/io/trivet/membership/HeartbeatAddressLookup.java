@@ -11,15 +11,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /** Resolves addresses from the heartbeats in the node list. This worker's own lanes get local addresses. */
-public final class HeartbeatAddressLookup implements AddressLookup {
-    private final NodeList nodeList;
-    private final Supplier<LocalLanes> localLanes;
-
-    public HeartbeatAddressLookup(NodeList nodeList, Supplier<LocalLanes> localLanes) {
-        this.nodeList = nodeList;
-        this.localLanes = localLanes;
-    }
-
+public record HeartbeatAddressLookup(NodeList nodeList, Supplier<LocalLanes> localLanes) implements AddressLookup {
     @Override
     public WorkerHealth health() {
         return nodeList;

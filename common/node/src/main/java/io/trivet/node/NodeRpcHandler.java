@@ -9,26 +9,13 @@ import io.vertx.core.Future;
 import java.util.function.LongSupplier;
 
 /** Handles the requests to a node's main endpoint: the newest map, lineages, admin commands, facts and pings. */
-final class NodeRpcHandler implements RpcHandler {
-    private final ClusterMapTracker maps;
-    private final LineageSource lineages;
-    private final LongSupplier systemMillis;
-    private final AdminCommandHandler commandHandler;
-    private final RpcHandler doctor;
-
-    NodeRpcHandler(
-            ClusterMapTracker maps,
-            LineageSource lineages,
-            LongSupplier systemMillis,
-            AdminCommandHandler commandHandler,
-            RpcHandler doctor) {
-        this.maps = maps;
-        this.lineages = lineages;
-        this.systemMillis = systemMillis;
-        this.commandHandler = commandHandler;
-        this.doctor = doctor;
-    }
-
+record NodeRpcHandler(
+        ClusterMapTracker maps,
+        LineageSource lineages,
+        LongSupplier systemMillis,
+        AdminCommandHandler commandHandler,
+        RpcHandler doctor)
+        implements RpcHandler {
     /** For the endpoint of a gateway that only sends requests. */
     static RpcHandler responsesOnly(LineageSource lineages) {
         return new RpcHandler() {

@@ -19,30 +19,18 @@ import java.util.function.Supplier;
 /**
  * Sends admin commands to the active controller, and retries until the deadline. If that controller fails, another
  * takes over within seconds. Retrying is safe, because all commands are idempotent.
+ *
+ * @param onLeave prepares this node to be stopped
  */
-public final class RpcAdminClient implements AdminClient {
+public record RpcAdminClient(
+        RpcEndpoint endpoint,
+        NodeList nodeList,
+        Scheduler scheduler,
+        Supplier<Future<Void>> onLeave,
+        BooleanSupplier leaving)
+        implements AdminClient {
     private static final long ATTEMPT_TIMEOUT_MILLIS = 1_500;
     private static final long RETRY_DELAY_MILLIS = 250;
-
-    private final RpcEndpoint endpoint;
-    private final NodeList nodeList;
-    private final Scheduler scheduler;
-    private final Supplier<Future<Void>> leave;
-    private final BooleanSupplier leaving;
-
-    /** @param leave prepares this node to be stopped */
-    public RpcAdminClient(
-            RpcEndpoint endpoint,
-            NodeList nodeList,
-            Scheduler scheduler,
-            Supplier<Future<Void>> leave,
-            BooleanSupplier leaving) {
-        this.endpoint = endpoint;
-        this.nodeList = nodeList;
-        this.scheduler = scheduler;
-        this.leave = leave;
-        this.leaving = leaving;
-    }
 
     @Override
     public Future<Long> execute(AdminCommand command, long timeoutMillis) {
@@ -89,7 +77,7 @@ public final class RpcAdminClient implements AdminClient {
 
     @Override
     public Future<Void> leave() {
-        return leave.get();
+        return onLeave.get();
     }
 
     @Override

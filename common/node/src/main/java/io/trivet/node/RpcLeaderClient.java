@@ -27,23 +27,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Calls the partitions' leaders by RPC, on behalf of this node's lists, watchers, backups and links. */
-public final class RpcLeaderClient implements ListingTransport, WatchFeedClient, BackupTransport, LinkRequestClient {
+public record RpcLeaderClient(RpcEndpoint endpoint, ClusterInfo cluster, AddressLookup directory, LeaderSearch search)
+        implements ListingTransport, WatchFeedClient, BackupTransport, LinkRequestClient {
     private static final long LINK_TIMEOUT_MILLIS = 2_000;
 
     /** The leader may renew its ballot, and then confirms it. */
     private static final int LINK_ROUND_TRIPS = 3;
-
-    private final RpcEndpoint endpoint;
-    private final ClusterInfo cluster;
-    private final AddressLookup directory;
-    private final LeaderSearch search;
-
-    public RpcLeaderClient(RpcEndpoint endpoint, ClusterInfo cluster, AddressLookup directory, LeaderSearch search) {
-        this.search = search;
-        this.endpoint = endpoint;
-        this.cluster = cluster;
-        this.directory = directory;
-    }
 
     @Override
     public Optional<ClusterMap> map() {

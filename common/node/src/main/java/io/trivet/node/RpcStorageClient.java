@@ -24,22 +24,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads the stored rows of individual workers by RPC. This bypasses consensus, so the rows may be stale. */
-public final class RpcStorageClient implements WorkerStorageClient {
+public record RpcStorageClient(RpcEndpoint endpoint, Scheduler scheduler, ClusterInfo cluster, AddressLookup directory)
+        implements WorkerStorageClient {
     private static final long POLL_INTERVAL_MILLIS = 20;
     /** A worker that does not answer within this time is polled again in the next round. */
     private static final long POLL_TIMEOUT_MILLIS = 500;
-
-    private final RpcEndpoint endpoint;
-    private final Scheduler scheduler;
-    private final ClusterInfo cluster;
-    private final AddressLookup directory;
-
-    public RpcStorageClient(RpcEndpoint endpoint, Scheduler scheduler, ClusterInfo cluster, AddressLookup directory) {
-        this.endpoint = endpoint;
-        this.scheduler = scheduler;
-        this.cluster = cluster;
-        this.directory = directory;
-    }
 
     @Override
     public Future<Optional<Row>> row(int worker, Bytes key, long timeoutMillis) {

@@ -15,28 +15,15 @@ import io.vertx.core.Future;
 import java.util.Optional;
 
 /** Sends a gateway's operations to the workers' lanes by RPC. */
-final class RpcWorkerClient implements WorkerClient {
+record RpcWorkerClient(
+        RpcEndpoint endpoint,
+        Scheduler scheduler,
+        AddressLookup directory,
+        ClusterStateView cluster,
+        long mapTimeoutMillis)
+        implements WorkerClient {
     /** Extra time after an operation's deadline. A late response can still prove that the operation was not applied. */
     private static final long GRACE_MILLIS = 1_000;
-
-    private final RpcEndpoint endpoint;
-    private final Scheduler scheduler;
-    private final AddressLookup directory;
-    private final ClusterStateView cluster;
-    private final long mapTimeoutMillis;
-
-    RpcWorkerClient(
-            RpcEndpoint endpoint,
-            Scheduler scheduler,
-            AddressLookup directory,
-            ClusterStateView cluster,
-            long mapTimeoutMillis) {
-        this.endpoint = endpoint;
-        this.scheduler = scheduler;
-        this.directory = directory;
-        this.cluster = cluster;
-        this.mapTimeoutMillis = mapTimeoutMillis;
-    }
 
     @Override
     public boolean isCatchingUp(int worker) {

@@ -13,22 +13,14 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Changes the users file. Nodes see either its old or its new content, and concurrent commands lose no change. */
-public final class UsersFileEditor implements UsersEditor {
+public record UsersFileEditor(Path file, FileReplacer replacer) implements UsersEditor {
     /** The file has only hashes of random tokens, and nodes in containers run as another user. */
     private static final String NEW_FILE_PERMISSIONS = "rw-r--r--";
-
-    private final Path file;
-    private final FileReplacer replacer;
 
     /** Replaces a file atomically. The module with that code is not a dependency of the nodes. */
     @FunctionalInterface
     public interface FileReplacer {
         void replace(Path file, String text, String permissionsIfNew) throws IOException;
-    }
-
-    public UsersFileEditor(Path file, FileReplacer replacer) {
-        this.file = file;
-        this.replacer = replacer;
     }
 
     @Override

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Checks the signature and the claims of a JSON Web Token. This is too slow for an event loop. */
-final class JwtValidator {
+record JwtValidator(OidcSettings settings) {
     private static final long CLOCK_SKEW_MILLIS = 60_000;
     private static final int MAX_SUBJECT_CHARS = 255;
     private static final String MALFORMED = "The token is not a well-formed, signed JSON Web Token.";
@@ -42,12 +42,6 @@ final class JwtValidator {
 
     /** A provider signs other things with the same keys, such as logout notices. */
     private static final Set<String> TYPES = Set.of("jwt", "at+jwt", "application/at+jwt");
-
-    private final OidcSettings settings;
-
-    JwtValidator(OidcSettings settings) {
-        this.settings = settings;
-    }
 
     /**
      * Returns empty if the token was not signed with one of these keys.

@@ -20,19 +20,9 @@ import java.text.ParseException;
 import java.util.concurrent.TimeUnit;
 
 /** Downloads a provider's public keys from the address in its discovery document. Follows no redirects. */
-final class OidcDiscovery {
+record OidcDiscovery(Vertx vertx, OidcSettings settings, long timeoutMillis) {
     private static final int MAX_DOCUMENT_BYTES = 256 << 10;
     private static final int MIN_RSA_BITS = 2_048;
-
-    private final Vertx vertx;
-    private final OidcSettings settings;
-    private final long timeoutMillis;
-
-    OidcDiscovery(Vertx vertx, OidcSettings settings, long timeoutMillis) {
-        this.vertx = vertx;
-        this.settings = settings;
-        this.timeoutMillis = timeoutMillis;
-    }
 
     /** Each download has its own client. So a renewed OIDC_CA takes effect, and no connection outlives the timeout. */
     Future<JWKSet> downloadKeys() {

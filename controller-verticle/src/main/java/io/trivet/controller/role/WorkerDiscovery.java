@@ -18,13 +18,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /** Finds live workers by their heartbeats, whether or not they are in the cluster map. */
-final class WorkerDiscovery {
-    private final NodeList nodeList;
-
-    WorkerDiscovery(NodeList nodeList) {
-        this.nodeList = nodeList;
-    }
-
+record WorkerDiscovery(NodeList nodeList) {
     /** The live workers that have reported a database. */
     List<NodeInfo> workers() {
         return nodeList.liveNodes().stream()

@@ -15,21 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Logs damage, and passes it to the records of the damaged worker. An instance runs on the main event loop. */
-final class DamageReporter {
+record DamageReporter(ClusterNode node, DamageRecords records, IntSupplier self) {
     // LogRateLimit limits each logger. Doubts and each kind of damage have their own, so none hides another.
     private static final Logger LOG = LoggerFactory.getLogger(RowDamage.class);
     private static final Logger DOUBTS = LoggerFactory.getLogger(KeyInDoubtException.class);
     private static final long TIMEOUT_MILLIS = 5_000;
-
-    private final ClusterNode node;
-    private final DamageRecords records;
-    private final IntSupplier self;
-
-    DamageReporter(ClusterNode node, DamageRecords records, IntSupplier self) {
-        this.node = node;
-        this.records = records;
-        this.self = self;
-    }
 
     void report(RowDamage damage) {
         Optional<ClusterMap> map = node.membership().maps().newest();

@@ -12,13 +12,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Checks whether a partition or the cluster map would lose its quorum if this worker stopped. */
-final class ShutdownQuorumCheck {
-    private final NodeList nodes;
-
-    ShutdownQuorumCheck(NodeList nodes) {
-        this.nodes = nodes;
-    }
-
+record ShutdownQuorumCheck(NodeList nodes) {
     WorkerSet healthyOthers(int self, ClusterMap map) {
         return WorkerSet.of(others(self, map).filter(nodes::canLead).toArray());
     }

@@ -21,7 +21,7 @@ import java.util.function.Function;
  * The keys in which a site keeps its plan, its round counter and the progress of its links. They are ordinary
  * linearizable keys, so any node can continue the work of another.
  */
-public final class SiteRecords {
+public record SiteRecords(Function<GatewayRequest, Future<GatewayResult>> gateway) {
     public static final Bytes ROUND = SitePlan.reservedKey("round");
 
     private static final Bytes OFFER = SitePlan.reservedKey("plan");
@@ -31,14 +31,8 @@ public final class SiteRecords {
     /** A real site accepts no pull with larger cursors. */
     private static final int MAX_PROGRESS_BYTES = 2 << 20;
 
-    private final Function<GatewayRequest, Future<GatewayResult>> gateway;
-
     /** A record, and the condition that holds until somebody changes it. */
     public record Stored<T>(T value, Precondition unchanged) {}
-
-    public SiteRecords(Function<GatewayRequest, Future<GatewayResult>> gateway) {
-        this.gateway = gateway;
-    }
 
     public Future<Stored<SiteOffer>> offer() {
         return read(OFFER, SiteOffer::decode, SiteOffer.NONE);

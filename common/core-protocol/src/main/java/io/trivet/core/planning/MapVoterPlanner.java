@@ -14,15 +14,8 @@ import java.util.stream.Stream;
  * <p>The map must survive the same failures as the data. So its voters are spread over the zones, and grow to three
  * after a small bootstrap or a recovery.
  */
-final class MapVoterPlanner {
-
+record MapVoterPlanner(PlannerInput input) {
     private static final int MIN_VOTERS = 3;
-
-    private final PlannerInput input;
-
-    MapVoterPlanner(PlannerInput input) {
-        this.input = input;
-    }
 
     PartitionConfig nextConfig() {
         PartitionConfig config = input.map().mapVoters();

@@ -12,14 +12,7 @@ import java.util.Optional;
  * <p>Each map changes a partition's config at most once. The planner is stateless, so any controller can continue where
  * another one stopped.
  */
-public final class Planner {
-
-    private final Settings settings;
-
-    public Planner(Settings settings) {
-        this.settings = settings;
-    }
-
+public record Planner(Settings settings) {
     /** Returns the next map, or empty if nothing can be done now. */
     public Optional<ClusterMap> nextMap(ClusterMap map, ClusterHealth health) {
         PlannerInput input = new PlannerInput(map, health, settings.policy());

@@ -13,14 +13,7 @@ import java.util.List;
  * <p>A worker that is down but not lost remains the preferred leader. Until it returns, another replica leads by
  * failover, which needs no map change.
  */
-final class PreferredLeaderSwitch {
-
-    private final PlannerInput input;
-
-    PreferredLeaderSwitch(PlannerInput input) {
-        this.input = input;
-    }
-
+record PreferredLeaderSwitch(PlannerInput input) {
     /** Returns the preferred leader for a new config. The current one stays if it is still a replica. */
     int leaderFor(MapDraft draft, int partition, PartitionConfig config) {
         int current = draft.get(partition).preferredLeader();

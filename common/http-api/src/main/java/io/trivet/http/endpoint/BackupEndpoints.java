@@ -29,15 +29,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Serves the requests of {@code trivet backup} and {@code trivet restore}. */
-public final class BackupEndpoints {
+public record BackupEndpoints(Backend backend, Scheduler scheduler, NodeState state) {
     private static final String STREAM_TYPE = "application/vnd.trivet.backup-stream";
     private static final String PLAN_VERSION = "plan_version";
     private static final int MAX_RUNNING = 2;
     private static final long RESTORE_TIMEOUT_MILLIS = 20_000;
-
-    private final Backend backend;
-    private final Scheduler scheduler;
-    private final NodeState state;
 
     /** The backups of one node. Any event loop may use it. */
     public static final class NodeState {
@@ -54,12 +50,6 @@ public final class BackupEndpoints {
                     "When a complete backup was last reported to this node; 0 if none since its start",
                     () -> lastSuccessSeconds);
         }
-    }
-
-    public BackupEndpoints(Backend backend, Scheduler scheduler, NodeState state) {
-        this.backend = backend;
-        this.scheduler = scheduler;
-        this.state = state;
     }
 
     public Future<ApiResponse> backUp(ApiRequest request) {

@@ -34,19 +34,9 @@ import java.util.Optional;
  * Serves {@code /kv} and {@code /keys} of the JSON API, which wraps values and their metadata in JSON. The ETag is a
  * JSON field and not a header, because the metadata can change while the value stays the same.
  */
-public final class JsonApiKeyEndpoints {
+public record JsonApiKeyEndpoints(KeyValueService service, AcksAllWaiter replication, JsonParserThread parser) {
     /** Limits the wait for the extra information in the response to a PUT. */
     private static final long METADATA_TIMEOUT_MILLIS = 500;
-
-    private final KeyValueService service;
-    private final AcksAllWaiter replication;
-    private final JsonParserThread parser;
-
-    public JsonApiKeyEndpoints(KeyValueService service, AcksAllWaiter replication, JsonParserThread parser) {
-        this.service = service;
-        this.replication = replication;
-        this.parser = parser;
-    }
 
     public Future<ApiResponse> getByPath(ApiRequest request) {
         return get(RequestFieldParser.keyFromPath(request.pathVariable()), request);

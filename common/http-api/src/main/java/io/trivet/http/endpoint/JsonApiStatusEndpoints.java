@@ -12,15 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Serves {@code /health}, {@code /status}, {@code /nodes} and {@code /workers} of the JSON API. */
-public final class JsonApiStatusEndpoints {
-    private final ClusterInfo cluster;
-    private final TelemetrySource telemetry;
-
-    public JsonApiStatusEndpoints(ClusterInfo cluster, TelemetrySource telemetry) {
-        this.cluster = cluster;
-        this.telemetry = telemetry;
-    }
-
+public record JsonApiStatusEndpoints(ClusterInfo cluster, TelemetrySource telemetry) {
     public ApiResponse health() {
         boolean ready = telemetry.ready().isHealthy();
         JsonObject json = new JsonObject()

@@ -13,15 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Serves the health probes, the diagnosis, the metrics, the OpenAPI document and the caller's permissions. */
-public final class MonitoringEndpoints {
-    private final TelemetrySource telemetry;
-    private final byte[] openApi;
-
-    public MonitoringEndpoints(TelemetrySource telemetry, byte[] openApi) {
-        this.telemetry = telemetry;
-        this.openApi = openApi;
-    }
-
+public record MonitoringEndpoints(TelemetrySource telemetry, byte[] openApiYaml) {
     /** A node that answers is alive. */
     public ApiResponse live() {
         return toResponse(new Report(List.of()));
@@ -58,7 +50,7 @@ public final class MonitoringEndpoints {
     }
 
     public ApiResponse openApi() {
-        return ApiResponse.of(200).body("application/yaml", openApi);
+        return ApiResponse.of(200).body("application/yaml", openApiYaml);
     }
 
     private static ApiResponse toResponse(Report report) {

@@ -20,16 +20,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Serves one step of a scrub. The client holds the position, so any node can serve the next step. */
-public final class ScrubEndpoint {
+public record ScrubEndpoint(Backend backend) {
     private static final long TIMEOUT_MILLIS = 30_000;
     /** A partition, and a key in hexadecimal. */
     private static final Pattern POSITION = Pattern.compile("([0-9]{1,5})-((?:[0-9a-f]{2})*+)");
-
-    private final Backend backend;
-
-    public ScrubEndpoint(Backend backend) {
-        this.backend = backend;
-    }
 
     public Future<ApiResponse> step(ApiRequest request, boolean resolvesDoubts) {
         ClusterMap map = ClusterLookup.requireMap(backend.cluster());

@@ -25,19 +25,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Serves the text API at {@code /api/kv}. The wording of its successful responses is part of the API. */
-public final class TextApiEndpoints {
+public record TextApiEndpoints(KeyValueService service, AcksAllWaiter replication, ClusterInfo cluster) {
     /** Limits the wait for the list of replicas in the response to a write. */
     private static final long ACKS_TIMEOUT_MILLIS = 500;
-
-    private final KeyValueService service;
-    private final AcksAllWaiter replication;
-    private final ClusterInfo cluster;
-
-    public TextApiEndpoints(KeyValueService service, AcksAllWaiter replication, ClusterInfo cluster) {
-        this.service = service;
-        this.replication = replication;
-        this.cluster = cluster;
-    }
 
     public Future<ApiResponse> get(ApiRequest request) {
         return service.read(key(request), request).map(stored -> {

@@ -34,20 +34,12 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Reads and erases the history of a key, and plans an undo. The client then sends the plan's reverts. */
-public final class HistoryEndpoints {
+public record HistoryEndpoints(KeyValueService service, HistoryRuleEndpoints rules) {
     private static final int LISTED_KEYS = 1_000;
     private static final int PLANNED_KEYS = 250;
 
     /** The read of a history brings the present value too, so large values make a page slow. */
     private static final int PLANNED_LARGE_KEYS = 16;
-
-    private final KeyValueService service;
-    private final HistoryRuleEndpoints rules;
-
-    public HistoryEndpoints(KeyValueService service, HistoryRuleEndpoints rules) {
-        this.service = service;
-        this.rules = rules;
-    }
 
     public Future<ApiResponse> show(ApiRequest request) {
         Bytes key = RequestFieldParser.keyFromPath(request.pathVariable());

@@ -27,18 +27,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Shows and changes the prefixes whose keys keep a history. */
-public final class HistoryRuleEndpoints {
+public record HistoryRuleEndpoints(Backend backend, Scheduler scheduler) {
     private static final long MAX_AGE_MILLIS = Duration.ofDays(365).toMillis();
     private static final long MIN_AGE_MILLIS = 60_000;
     private static final long TIMEOUT_MILLIS = 30_000;
-
-    private final Backend backend;
-    private final Scheduler scheduler;
-
-    public HistoryRuleEndpoints(Backend backend, Scheduler scheduler) {
-        this.backend = backend;
-        this.scheduler = scheduler;
-    }
 
     public Future<ApiResponse> list(ApiRequest request) {
         return read(new HistoryRuleStore(backend.operations()::submit))

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Authenticates the caller of a request, and again while the request stays open. Runs on the server's event loop. */
-final class CallerVerifier {
+record CallerVerifier(Vertx vertx, Authenticator authenticator, CredentialsReader reader) {
     /** The field of a refusal that names the owner of a valid token without a user. */
     static final String SUBJECT = "subject";
 
@@ -25,16 +25,6 @@ final class CallerVerifier {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallerVerifier.class);
     private static final long TIMEOUT_SECONDS = 10;
-
-    private final Vertx vertx;
-    private final Authenticator authenticator;
-    private final CredentialsReader reader;
-
-    CallerVerifier(Vertx vertx, Authenticator authenticator, CredentialsReader reader) {
-        this.vertx = vertx;
-        this.authenticator = authenticator;
-        this.reader = reader;
-    }
 
     /** Without credentials, every client is a user. */
     boolean isEnabled() {

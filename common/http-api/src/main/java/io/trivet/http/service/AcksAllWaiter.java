@@ -9,14 +9,8 @@ import io.vertx.core.Future;
 import java.util.Optional;
 
 /** Finds out which replicas have stored a committed write. A replica that does not answer counts as missing. */
-public final class AcksAllWaiter {
+public record AcksAllWaiter(Backend backend) {
     private static final long LEADER_WAIT_MILLIS = 100;
-
-    private final Backend backend;
-
-    public AcksAllWaiter(Backend backend) {
-        this.backend = backend;
-    }
 
     /** The replicas of a key, and those among them that have stored the write. */
     public record Acks(WorkerSet replicas, WorkerSet holders) {

@@ -12,13 +12,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Looks up the cluster map for a request, and translates between worker names and numbers. */
-public final class ClusterLookup {
-    private final ClusterInfo cluster;
-
-    public ClusterLookup(ClusterInfo cluster) {
-        this.cluster = cluster;
-    }
-
+public record ClusterLookup(ClusterInfo cluster) {
     public static String nameFromPath(String raw) {
         return StrictDecoding.percentDecode(raw)
                 .flatMap(StrictDecoding::decodeUtf8)

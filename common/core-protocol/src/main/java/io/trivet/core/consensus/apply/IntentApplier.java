@@ -32,28 +32,17 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Applies the steps of transactions to the {@link WriteBatchApplier} of one key. */
-public final class IntentApplier {
-    private final WriteBatchApplier batch;
-    private final OperationId newestPurgedId;
-    private final Predicate<RecentOperations.Entry> answered;
-    private final boolean proposesTimes;
-
-    /**
-     * @param answered tells which decisions a full row should drop first
-     * @param proposesTimes whether all nodes understand a {@link CommitInfo}. Without a proposal, no node sends one.
-     */
-    public IntentApplier(
-            WriteBatchApplier batch,
-            OperationId newestPurgedId,
-            Predicate<RecentOperations.Entry> answered,
-            boolean proposesTimes) {
-        this.batch = batch;
-        this.newestPurgedId = newestPurgedId;
-        this.answered = answered;
-        this.proposesTimes = proposesTimes;
-    }
-
+/**
+ * Applies the steps of transactions to the {@link WriteBatchApplier} of one key.
+ *
+ * @param answered tells which decisions a full row should drop first
+ * @param proposesTimes whether all nodes understand a {@link CommitInfo}. Without a proposal, no node sends one.
+ */
+public record IntentApplier(
+        WriteBatchApplier batch,
+        OperationId newestPurgedId,
+        Predicate<RecentOperations.Entry> answered,
+        boolean proposesTimes) {
     /** An intent blocks everything (T1), except the steps that end it and a repetition of its own request. */
     public static boolean blocks(Intent intent, Operation operation) {
         boolean repeated = operation.action() instanceof WriteIntent claim && claim.attempt() == intent.attempt();

@@ -14,15 +14,7 @@ import java.util.Optional;
  * <p>The cache is valid only if no other leader was elected in between (R15). That is certain if a quorum, including
  * the local replica, last promised our former ballot. Any other leader would have needed a promise from that quorum.
  */
-final class BallotRenewal {
-    private final Leadership leadership;
-    private final BallotGenerator ballots;
-
-    BallotRenewal(Leadership leadership, BallotGenerator ballots) {
-        this.leadership = leadership;
-        this.ballots = ballots;
-    }
-
+record BallotRenewal(Leadership leadership, BallotGenerator ballots) {
     /** After a failure, the leader either continues under its former ballot or has resigned. */
     Future<Void> renew(PartitionConfig config) {
         if (leadership.hasEnded() || leadership.isPaused()) {

@@ -11,18 +11,8 @@ import io.vertx.core.Future;
 import java.util.Optional;
 
 /** Makes the leader's own replica store the chosen row of a key. */
-final class LocalRepair {
+record LocalRepair(Leadership leadership, SentKeyFilter sentKeys, KeyQueue queue) {
     private static final int MAX_ATTEMPTS = 3;
-
-    private final Leadership leadership;
-    private final SentKeyFilter sentKeys;
-    private final KeyQueue queue;
-
-    LocalRepair(Leadership leadership, SentKeyFilter sentKeys, KeyQueue queue) {
-        this.leadership = leadership;
-        this.sentKeys = sentKeys;
-        this.queue = queue;
-    }
 
     /** Must run as a task in the key's queue. */
     Future<Void> run() {
