@@ -1,5 +1,6 @@
 package io.trivet.http.server;
 
+import io.netty.util.NetUtil;
 import io.trivet.http.backend.HttpApiSettings.Access;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
@@ -140,18 +141,7 @@ final class AccessGuard {
                                 .chars()
                                 .allMatch(c -> Character.digit(c, 16) >= 0 || c == ':' || c == '.');
             }
-            String[] parts = host.split("\\.", -1);
-            if (parts.length != 4) {
-                return false;
-            }
-            for (String part : parts) {
-                boolean octet =
-                        !part.isEmpty() && part.length() <= 3 && part.chars().allMatch(c -> c >= '0' && c <= '9');
-                if (!octet || Integer.parseInt(part) > 255) {
-                    return false;
-                }
-            }
-            return true;
+            return NetUtil.isValidIpV4Address(host);
         }
 
         int portOr(int defaultPort) {
