@@ -32,7 +32,9 @@ import io.trivet.cli.keys.UndoCommand;
 import io.trivet.cli.keys.UsageCommand;
 import io.trivet.cli.keys.WatchKeysCommand;
 import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.DurationArgument;
 import io.trivet.cli.terminal.StandardStreams;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -179,6 +181,7 @@ public final class TrivetCli {
             rest = CommandSyntax.withCommandFirst(rest, parser.getSubcommands().keySet(), ClusterOptions::find);
         }
         CommandSyntax.withHelpOption(parser)
+                .registerConverter(Duration.class, new DurationArgument())
                 .setExpandAtFiles(false)
                 .setOverwrittenOptionsAllowed(true)
                 .setCaseInsensitiveEnumValuesAllowed(true)

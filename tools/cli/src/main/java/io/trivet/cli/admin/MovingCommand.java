@@ -4,7 +4,6 @@ import io.trivet.api.ClusterStatus;
 import io.trivet.api.NotDoneException;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.CliFailure;
-import io.trivet.cli.terminal.DurationArgument;
 import io.trivet.cli.terminal.MoveProgressBar;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -19,7 +18,6 @@ abstract class MovingCommand extends ClientCommand {
     @Option(
             names = "--wait",
             paramLabel = "TIME",
-            converter = DurationArgument.class,
             description = "How long to wait until all partitions have moved. 0 returns at once. Default: 1h.")
     private Duration wait = Duration.ofHours(1);
 

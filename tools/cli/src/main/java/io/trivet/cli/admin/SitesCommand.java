@@ -4,7 +4,6 @@ import io.trivet.api.NotDoneException;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.AlignedTable;
 import io.trivet.cli.terminal.CliFailure;
-import io.trivet.cli.terminal.DurationArgument;
 import io.trivet.cli.terminal.PrintableText;
 import io.trivet.client.TrivetClient;
 import io.vertx.core.Future;
@@ -163,7 +162,6 @@ public final class SitesCommand extends ClientCommand {
         @Option(
                 names = "--wait",
                 paramLabel = "TIME",
-                converter = DurationArgument.class,
                 description = "How long to wait for the plan to take effect. Default: 5s.")
         private Duration wait = Duration.ofSeconds(5);
 

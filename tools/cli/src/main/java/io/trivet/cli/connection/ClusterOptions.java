@@ -1,7 +1,6 @@
 package io.trivet.cli.connection;
 
 import io.trivet.cli.terminal.CliFailure;
-import io.trivet.cli.terminal.DurationArgument;
 import io.trivet.client.TrivetClientOptions;
 import java.io.BufferedInputStream;
 import java.io.File;
@@ -50,7 +49,6 @@ public final class ClusterOptions {
             names = "--timeout",
             order = 4,
             paramLabel = "TIME",
-            converter = DurationArgument.class,
             description = "The limit for each request with its retries. Default: 5s.")
     private Duration timeout = Duration.ofSeconds(5);
 

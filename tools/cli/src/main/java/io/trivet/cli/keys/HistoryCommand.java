@@ -5,7 +5,6 @@ import io.trivet.cli.admin.StatusCommands;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.AlignedTable;
 import io.trivet.cli.terminal.CliFailure;
-import io.trivet.cli.terminal.DurationArgument;
 import io.trivet.cli.terminal.EntryFormat;
 import io.trivet.core.history.HistoryRule;
 import io.vertx.core.json.JsonObject;
@@ -42,7 +41,7 @@ public final class HistoryCommand extends ClientCommand {
     @Option(names = "--versions", paramLabel = "N", description = "With keep: 1 to 100 earlier versions. Default: 10.")
     private Integer count;
 
-    @Option(names = "--for", paramLabel = "TIME", description = "Default: 7d.", converter = DurationArgument.class)
+    @Option(names = "--for", paramLabel = "TIME", description = "Default: 7d.")
     private Duration retention;
 
     @Option(names = "--prefix", description = "With erase: covers all keys that start with KEY, also deleted keys.")

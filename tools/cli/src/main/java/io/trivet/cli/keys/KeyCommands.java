@@ -10,7 +10,6 @@ import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.CliFailure;
-import io.trivet.cli.terminal.DurationArgument;
 import io.trivet.cli.terminal.EntryFormat;
 import io.trivet.cli.terminal.PrintableText;
 import io.vertx.core.Future;
@@ -176,11 +175,7 @@ public final class KeyCommands {
                 description = "Reads the value from a file; - is standard input.")
         private File file;
 
-        @Option(
-                names = "--ttl",
-                paramLabel = "TIME",
-                converter = DurationArgument.class,
-                description = "Lets the key expire, for example after 30s or 7d.")
+        @Option(names = "--ttl", paramLabel = "TIME", description = "Lets the key expire, for example after 30s or 7d.")
         private Duration ttl;
 
         @Option(
@@ -348,7 +343,6 @@ public final class KeyCommands {
         @Option(
                 names = "--ttl",
                 paramLabel = "TIME",
-                converter = DurationArgument.class,
                 description = "Lets a new counter expire. An existing counter keeps its expiry.")
         private Duration ttl;
 

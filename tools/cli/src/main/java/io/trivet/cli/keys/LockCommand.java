@@ -3,7 +3,6 @@ package io.trivet.cli.keys;
 import io.trivet.api.LockOptions;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.CliFailure;
-import io.trivet.cli.terminal.DurationArgument;
 import io.trivet.client.Lease;
 import io.trivet.client.TrivetLock;
 import io.vertx.core.Future;
@@ -43,21 +42,15 @@ public final class LockCommand extends ClientCommand {
     @Option(
             names = "--wait",
             paramLabel = "TIME",
-            converter = DurationArgument.class,
             description = "Gives up after this time, with exit code 4. Default: no limit.")
     private Duration wait;
 
-    @Option(
-            names = "--lease",
-            paramLabel = "TIME",
-            converter = DurationArgument.class,
-            description = "How long a dead holder blocks others. Default: 15s.")
+    @Option(names = "--lease", paramLabel = "TIME", description = "How long a dead holder blocks others. Default: 15s.")
     private Duration leaseLength = Duration.ofSeconds(15);
 
     @Option(
             names = "--kill-after",
             paramLabel = "TIME",
-            converter = DurationArgument.class,
             description = "The time between TERM and KILL, up to a tenth of the lease. Default: a tenth.")
     private Duration killAfter;
 
