@@ -2,13 +2,11 @@ package io.trivet.system.load;
 
 import io.trivet.core.data.Precondition;
 import io.trivet.fixture.TestRun;
-import io.trivet.fixture.Waits;
 import io.trivet.system.check.CallRecorder;
 import io.trivet.system.check.GuaranteeViolation;
 import io.trivet.system.check.KeyVersionChecker;
 import io.trivet.system.cluster.ClientEventLoop;
 import io.trivet.system.cluster.TestHttpClient;
-import io.trivet.system.support.ParallelJobs;
 import io.trivet.system.support.ProgressLog;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -29,10 +27,9 @@ public final class BulkKeys {
     private static final Duration TIMEOUT = Duration.ofSeconds(240);
 
     private final ClientEventLoop loop;
-    private final TestHttpClient http;
     private final NodeRotation ports;
     private final ResponseCounts counts = new ResponseCounts();
-    private final RetriedOperation.Recorders recorders;
+    private final RetriedOperation.Sender sender;
     private final List<KeyVersionChecker> keys = IntStream.range(0, SIZE)
             .mapToObj(i -> new KeyVersionChecker(PREFIX + i + "/" + SUFFIXES.get(i % SUFFIXES.size()), false))
             .toList();
@@ -41,9 +38,9 @@ public final class BulkKeys {
 
     public BulkKeys(ClientEventLoop loop, TestHttpClient http, NodeRotation ports, CallRecorder recorder) {
         this.loop = loop;
-        this.http = http;
         this.ports = ports;
-        this.recorders = new RetriedOperation.Recorders(counts, recorder);
+        this.sender = new RetriedOperation.Sender(
+                loop.vertx(), http, ports, new RetriedOperation.Recorders(counts, recorder));
     }
 
     /** Writes a new value to every key, using all nodes. Returns a summary for the log. */
@@ -87,27 +84,22 @@ public final class BulkKeys {
     }
 
     private CheckingClient client(int home) {
-        return new CheckingClient(new RetriedOperation.Sender(
-                loop.vertx(), http, ports, ports.at(home + generation), recorders, http::isClosed));
+        return new CheckingClient(sender.at(home + generation));
     }
 
     private String forAllKeys(String what, IntFunction<Future<?>> work) {
         long startNanos = System.nanoTime();
-        Future<Void> done = loop.submit(() -> {
-            counts.clear();
-            return ParallelJobs.run(SIZE, CONCURRENCY_PER_NODE * ports.size(), work);
-        });
-        Waits.await(what + " all keys", TIMEOUT, done);
+        loop.run(counts::clear);
+        loop.runJobs(what + " all keys", TIMEOUT, SIZE, CONCURRENCY_PER_NODE * ports.size(), work);
         return loop.call(() -> ProgressLog.rate(SIZE, startNanos) + "; responses " + counts);
     }
 
     /** Checks the responses of the last pass. Without faults, no request should need a retry. */
     public void assertOnlyStatuses(String... answers) {
-        loop.call(() -> {
+        loop.run(() -> {
             if (!counts.isOnly(answers)) {
                 throw new GuaranteeViolation("Expected only the statuses %s, found %s.", List.of(answers), counts);
             }
-            return true;
         });
     }
 

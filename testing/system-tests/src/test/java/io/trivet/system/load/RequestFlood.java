@@ -5,7 +5,6 @@ import io.trivet.system.check.GuaranteeViolation;
 import io.trivet.system.cluster.ClientEventLoop;
 import io.trivet.system.cluster.TestHttpClient;
 import io.trivet.system.cluster.TestHttpClient.Request;
-import io.trivet.system.support.ParallelJobs;
 import io.trivet.system.support.ProgressLog;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -57,10 +56,7 @@ public final class RequestFlood {
     public double measureCapacity() {
         resetStatistics();
         long startNanos = System.nanoTime();
-        Waits.await(
-                "measuring the capacity",
-                TIMEOUT,
-                loop.submit(() -> ParallelJobs.run(BASELINE_REQUESTS, BASELINE_CONCURRENCY, i -> send())));
+        loop.runJobs("measuring the capacity", TIMEOUT, BASELINE_REQUESTS, BASELINE_CONCURRENCY, i -> send());
         double seconds = ProgressLog.secondsSince(startNanos);
         assertAcceptedSucceeded(0);
         return BASELINE_REQUESTS / seconds;
@@ -77,10 +73,9 @@ public final class RequestFlood {
     }
 
     private void resetStatistics() {
-        loop.call(() -> {
+        loop.run(() -> {
             sent = 0;
             answers.clear();
-            return true;
         });
     }
 
@@ -123,7 +118,7 @@ public final class RequestFlood {
     }
 
     private void assertAcceptedSucceeded(int tolerated) {
-        loop.call(() -> {
+        loop.run(() -> {
             int refused = answers.getOrDefault(Integer.toString(REFUSED), 0);
             int done = answers.getOrDefault("200", 0) + answers.getOrDefault("201", 0) + answers.getOrDefault("404", 0);
             int other = sent - refused - done;
@@ -131,7 +126,6 @@ public final class RequestFlood {
                 throw new GuaranteeViolation(
                         "Too many accepted requests failed. Responses to %,d requests: %s.", sent, answers);
             }
-            return true;
         });
     }
 }

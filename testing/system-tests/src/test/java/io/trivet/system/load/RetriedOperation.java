@@ -40,8 +40,18 @@ public final class RetriedOperation {
             NodeUnderTest home,
             Recorders recorders,
             BooleanSupplier givesUp) {
+        /** Starts at the first node, and gives up when the HTTP client is closed. */
+        public Sender(Vertx vertx, TestHttpClient http, NodeRotation ports, Recorders recorders) {
+            this(vertx, http, ports, ports.at(0), recorders, http::isClosed);
+        }
+
         public Sender at(NodeUnderTest other) {
             return new Sender(vertx, http, ports, other, recorders, givesUp);
+        }
+
+        /** Any index is valid, because the nodes are used in turn. */
+        public Sender at(int index) {
+            return at(ports.at(index));
         }
     }
 
