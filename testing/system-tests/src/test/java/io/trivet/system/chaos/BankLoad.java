@@ -9,18 +9,16 @@ import io.trivet.system.check.BankLedger.Transfer;
 import io.trivet.system.check.GuaranteeViolation;
 import io.trivet.system.cluster.ClientEventLoop;
 import io.trivet.system.cluster.TestHttpClient.Request;
+import io.trivet.system.load.RepeatingClients;
 import io.trivet.system.load.RetriedOperation;
 import io.trivet.system.load.RetriedOperation.Completion;
 import io.trivet.system.load.RetriedOperation.Kind;
 import io.trivet.system.load.RetriedOperation.Sender;
-import io.trivet.system.support.ParallelJobs;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -45,13 +43,12 @@ final class BankLoad {
     private final long pauseMillis;
     private final SplittableRandom random;
     private final BankLedger ledger = new BankLedger();
-    private final List<Future<Void>> ends = new ArrayList<>();
+    private final RepeatingClients clients;
     private final Map<Kind, Integer> transfers = new EnumMap<>(Kind.class);
     private int replays;
     private int reads;
     private int snapshots;
     private int failedReads;
-    private volatile boolean running = true;
 
     /** @param replays the confirmed transfers whose response came from a retry */
     record Counts(int transfers, int replays, int unknown, int notDone, int reads, int snapshots, int failedReads) {
@@ -68,42 +65,25 @@ final class BankLoad {
         this.shortTimeout = shortTimeout;
         this.pauseMillis = pauseMillis;
         this.random = random;
+        this.clients = new RepeatingClients(loop.vertx(), "the bank's clients", TIMEOUT);
     }
 
     /** Opens the accounts and starts the clients. */
     void start() {
         await("opening the accounts", () -> addToAll(BankLedger.OPENING_BALANCE));
-        ends.addAll(loop.call(() -> {
-            List<Future<Void>> started = new ArrayList<>();
+        loop.run(() -> {
             for (int i = 0; i < CLIENTS; i++) {
                 TransferClient client = new TransferClient(i % 2 == 0 ? longTimeout : shortTimeout);
-                started.add(repeat(TRANSFER_PAUSE_MILLIS + pauseMillis, client::transfer));
+                clients.start(TRANSFER_PAUSE_MILLIS + pauseMillis, client::transfer);
             }
-            started.add(repeat(READ_PAUSE_MILLIS + 3 * pauseMillis, this::checkSum));
-            started.add(repeat(READ_PAUSE_MILLIS + 3 * pauseMillis, this::checkSnapshot));
-            return started;
-        }));
-    }
-
-    private Future<Void> repeat(long pauseMillis, Supplier<Future<?>> step) {
-        Promise<Void> end = Promise.promise();
-        repeat(pauseMillis, step, end);
-        return end.future();
-    }
-
-    private void repeat(long pauseMillis, Supplier<Future<?>> step, Promise<Void> end) {
-        if (running) {
-            step.get()
-                    .onSuccess(done -> loop.vertx().setTimer(pauseMillis, id -> repeat(pauseMillis, step, end)))
-                    .onFailure(end::fail);
-        } else {
-            end.complete();
-        }
+            clients.start(READ_PAUSE_MILLIS + 3 * pauseMillis, this::checkSum);
+            clients.start(READ_PAUSE_MILLIS + 3 * pauseMillis, this::checkSnapshot);
+        });
     }
 
     /** Fails if any client has received an invalid response. */
     void check() {
-        ends.stream().filter(Future::failed).forEach(end -> Waits.await("the bank's clients", TIMEOUT, end));
+        clients.check();
     }
 
     Counts counts() {
@@ -118,8 +98,7 @@ final class BankLoad {
     }
 
     void stop() {
-        running = false;
-        Waits.await("stopping the bank's clients", TIMEOUT, Future.join(ends));
+        clients.stop();
     }
 
     /** Compares all counters and balances with the ledger, after {@link #stop}. Returns the accounts' values. */
@@ -128,7 +107,7 @@ final class BankLoad {
         await("writing all accounts", () -> addToAll(0));
         await("listing all accounts", () -> checkSnapshot().map(BankLoad::requireDone));
         List<String> counters = ledger.counters();
-        await("reading the counters", () -> ParallelJobs.run(counters.size(), CLIENTS, i -> verify(counters.get(i))));
+        loop.runJobs("reading the counters", TIMEOUT, counters.size(), CLIENTS, i -> verify(counters.get(i)));
         Map<String, Long> balances =
                 numbers(await("reading all accounts", () -> read(ACCOUNTS).map(BankLoad::requireDone)));
         ledger.checkFinalBalances(balances);
@@ -158,7 +137,7 @@ final class BankLoad {
 
     private Future<Completion> checkSnapshot() {
         String uri = "/v1/kv?consistency=snapshot&values=true&prefix=" + BankLedger.ACCOUNT_PREFIX;
-        Sender through = longTimeout.at(longTimeout.ports().at(random.nextInt()));
+        Sender through = longTimeout.at(random.nextInt());
         return new RetriedOperation(through, Request.get(uri)).run().map(completion -> {
             if (completion.kind() == Kind.DONE) {
                 BankLedger.checkSum("A snapshot through " + completion.through(), numbers(completion));
@@ -188,7 +167,7 @@ final class BankLoad {
     private Future<Completion> send(Sender sender, Map<String, String> headers, Stream<JsonObject> operations) {
         String body =
                 JsonObject.of("operations", new JsonArray(operations.toList())).encode();
-        Sender through = sender.at(sender.ports().at(random.nextInt()));
+        Sender through = sender.at(random.nextInt());
         return new RetriedOperation(through, new Request(HttpMethod.POST, "/v1/txn", headers, body)).run();
     }
 

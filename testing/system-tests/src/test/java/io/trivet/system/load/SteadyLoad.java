@@ -1,22 +1,24 @@
 package io.trivet.system.load;
 
-import io.trivet.fixture.Waits;
+import io.trivet.core.data.Precondition;
 import io.trivet.system.check.CallRecorder;
 import io.trivet.system.check.ClientSeconds;
 import io.trivet.system.check.GuaranteeViolation;
+import io.trivet.system.check.HttpCallMapper;
 import io.trivet.system.check.KeyVersionChecker;
 import io.trivet.system.cluster.ClientEventLoop;
 import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.cluster.TestHttpClient;
-import io.trivet.system.support.ParallelJobs;
 import io.trivet.system.support.TimedWait;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,20 +35,26 @@ public final class SteadyLoad {
     private static final int CLIENTS_PER_NODE = 2;
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
+    /** Leaves some CPU time for the cluster, whose nine processes may share two cores. */
+    private static final long BETWEEN_VISITS_MILLIS = 4;
+
+    private static final int UNCONDITIONAL_ONE_IN = 4;
+
     private final ClientEventLoop loop;
     private final RetriedOperation.Sender sender;
     private final ResponseCounts counts = new ResponseCounts();
     private final List<KeyVersionChecker> keys;
     private final NodeRotation ports;
     private final ClientSeconds seconds = new ClientSeconds(System.nanoTime());
-    private final Map<NodeUnderTest, List<SteadyLoadClient>> clients = new LinkedHashMap<>();
-    private final List<Future<Void>> ends = new ArrayList<>();
+    private final Map<NodeUnderTest, List<Client>> clients = new LinkedHashMap<>();
+    private final RepeatingClients runner;
     private volatile boolean aborting;
     private boolean running;
 
     public SteadyLoad(ClientEventLoop loop, TestHttpClient http, NodeRotation ports, CallRecorder recorder) {
         this.loop = loop;
         this.ports = ports;
+        this.runner = new RepeatingClients(loop.vertx(), "the load", TIMEOUT);
         this.sender = new RetriedOperation.Sender(
                 loop.vertx(),
                 http,
@@ -65,37 +73,28 @@ public final class SteadyLoad {
         clients.put(
                 node,
                 IntStream.range(0, CLIENTS_PER_NODE)
-                        .mapToObj(i ->
-                                new SteadyLoadClient(sender.at(node), node.name() + (char) ('a' + i), keys, seconds))
+                        .mapToObj(i -> new Client(node, node.name() + (char) ('a' + i)))
                         .toList());
     }
 
-    private Stream<SteadyLoadClient> clients() {
+    private Stream<Client> clients() {
         return clients.values().stream().flatMap(List::stream);
     }
 
-    private void onLoop(Runnable action) {
-        loop.call(() -> {
-            action.run();
-            return true;
-        });
-    }
-
     public void start() {
-        onLoop(() -> {
+        loop.run(() -> {
             running = true;
-            ends.clear();
-            clients().map(SteadyLoadClient::start).forEach(ends::add);
+            clients().forEach(Client::start);
         });
     }
 
     /** Waits for the operations in flight. */
     public void stop() {
-        onLoop(() -> {
+        loop.run(() -> {
             running = false;
-            clients().forEach(SteadyLoadClient::stop);
+            clients().forEach(Client::stop);
         });
-        Waits.await("stopping the load", TIMEOUT, Future.join(ends));
+        runner.stop();
     }
 
     /** Stops without further retries. Use this when the whole cluster is down. */
@@ -107,34 +106,33 @@ public final class SteadyLoad {
 
     /** Fails if any client has detected a violation. */
     public void check() {
-        List<Future<Void>> all = loop.call(() -> List.copyOf(ends));
-        all.stream().filter(Future::failed).forEach(end -> Waits.await("the load", TIMEOUT, end));
+        runner.check();
     }
 
     /** Call this when a new or restarted node is ready. */
     public void nodeUp(NodeUnderTest node) {
         ports.add(node);
-        onLoop(() -> {
+        loop.run(() -> {
             if (clients.containsKey(node)) {
-                clients.get(node).forEach(SteadyLoadClient::nodeUp);
+                clients.get(node).forEach(Client::nodeUp);
                 return;
             }
             add(node);
             if (running) {
-                clients.get(node).stream().map(SteadyLoadClient::start).forEach(ends::add);
+                clients.get(node).forEach(Client::start);
             }
         });
     }
 
     /** Call this before a node is paused or killed. Its clients keep running and use other nodes. */
     public void nodeDown(NodeUnderTest node) {
-        onLoop(() -> clients.get(node).forEach(SteadyLoadClient::nodeDown));
+        loop.run(() -> clients.get(node).forEach(Client::nodeDown));
     }
 
     /** Stops the node's clients permanently. */
     public void nodeRemoved(NodeUnderTest node) {
         ports.remove(node);
-        onLoop(() -> clients.remove(node).forEach(SteadyLoadClient::stop));
+        loop.run(() -> clients.remove(node).forEach(Client::stop));
     }
 
     /** Waits until every key has been read and written by operations that started after this call. */
@@ -159,18 +157,13 @@ public final class SteadyLoad {
 
     /** Compares each key's version with the number of writes to it. The load must be stopped. */
     public void assertNoWriteLost() {
-        Waits.await(
-                "reading the keys of the load",
-                TIMEOUT,
-                loop.submit(() -> ParallelJobs.run(
-                        keys.size(),
-                        CLIENTS_PER_NODE * ports.size(),
-                        i -> new CheckingClient(sender.at(ports.at(i)))
-                                .read(keys.get(i))
-                                .map(answer -> {
-                                    assertNoWriteLost(keys.get(i), answer);
-                                    return answer;
-                                }))));
+        loop.runJobs("reading the keys of the load", TIMEOUT, keys.size(), CLIENTS_PER_NODE * ports.size(), i -> {
+            KeyVersionChecker history = keys.get(i);
+            return new CheckingClient(sender.at(i)).read(history).map(answer -> {
+                assertNoWriteLost(history, answer);
+                return answer;
+            });
+        });
     }
 
     private static void assertNoWriteLost(KeyVersionChecker history, Optional<TestHttpClient.Answer> answer) {
@@ -186,17 +179,16 @@ public final class SteadyLoad {
     }
 
     public void resetStatistics() {
-        loop.call(() -> {
+        loop.run(() -> {
             counts.clear();
-            clients().forEach(SteadyLoadClient::resetStatistics);
-            return true;
+            clients().forEach(Client::resetStatistics);
         });
     }
 
     public String summary() {
         return loop.call(() -> "responses " + counts + "; longest gap of each client in ms: "
                 + clients()
-                        .map(client -> client.name() + " "
+                        .map(client -> client.name + " "
                                 + Duration.ofNanos(client.longestGap()).toMillis())
                         .collect(Collectors.joining(", "))
                 + "; the slowest operation " + counts.slowest());
@@ -212,5 +204,94 @@ public final class SteadyLoad {
                         keys.stream().mapToInt(KeyVersionChecker::acknowledged).sum(),
                         keys.stream().mapToInt(KeyVersionChecker::unknownWrites).sum(),
                         keys.size()));
+    }
+
+    /** Cycles through the keys, reading and then updating each one. */
+    private final class Client {
+        private final CheckingClient client;
+        private final String name;
+        private final List<KeyVersionChecker> order = new ArrayList<>(keys);
+        private final Random random;
+        private boolean running;
+        private int visits;
+        private int writes;
+        private long lastSuccess;
+        private long longestGap;
+
+        Client(NodeUnderTest home, String name) {
+            this.client = new CheckingClient(sender.at(home));
+            this.name = name;
+            this.random = new Random(name.hashCode());
+            Collections.shuffle(order, random);
+        }
+
+        void start() {
+            running = true;
+            resetStatistics();
+            seconds.started(name, System.nanoTime());
+            runner.startWhile(() -> running, BETWEEN_VISITS_MILLIS, this::visitNextKey);
+        }
+
+        void stop() {
+            running = false;
+            seconds.stopped(name, System.nanoTime());
+        }
+
+        void nodeDown() {
+            seconds.nodeDown(name, System.nanoTime());
+        }
+
+        void nodeUp() {
+            if (running) {
+                seconds.started(name, System.nanoTime());
+            }
+        }
+
+        private Future<?> visitNextKey() {
+            KeyVersionChecker history = order.get(visits % order.size());
+            visits++;
+            return client.read(history).compose(answer -> {
+                if (answer.isEmpty()) {
+                    return Future.succeededFuture();
+                }
+                succeeded();
+                return change(history, answer.get()).onSuccess(kind -> {
+                    if (kind == RetriedOperation.Kind.DONE || kind == RetriedOperation.Kind.DECLINED) {
+                        succeeded();
+                    }
+                });
+            });
+        }
+
+        private Future<RetriedOperation.Kind> change(KeyVersionChecker history, TestHttpClient.Answer read) {
+            writes++;
+            if (history.isCounter()) {
+                return client.increment(history);
+            }
+            String value = name + " number " + writes;
+            if (random.nextInt(UNCONDITIONAL_ONE_IN) == 0) {
+                return client.put(history, value, Precondition.NONE);
+            }
+            return client.put(
+                    history,
+                    value,
+                    HttpCallMapper.stamp(read).map(Precondition::ifMatch).orElse(Precondition.ifAbsent()));
+        }
+
+        private void succeeded() {
+            longestGap = longestGap();
+            lastSuccess = System.nanoTime();
+            seconds.succeeded(name, lastSuccess);
+        }
+
+        void resetStatistics() {
+            lastSuccess = System.nanoTime();
+            longestGap = 0;
+        }
+
+        /** Returns the longest time without a success in nanoseconds, including the current gap. */
+        long longestGap() {
+            return Math.max(longestGap, System.nanoTime() - lastSuccess);
+        }
     }
 }
