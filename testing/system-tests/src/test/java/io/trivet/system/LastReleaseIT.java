@@ -19,7 +19,6 @@ import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.load.UnretriedLoad;
 import io.trivet.system.sites.SiteUnderTest;
 import io.trivet.system.support.ProgressLog;
-import io.trivet.system.upgrade.FillerKeys;
 import io.trivet.system.upgrade.MixedLoad;
 import io.trivet.system.upgrade.NewFeatures;
 import io.trivet.system.upgrade.RollingUpgrade;
@@ -143,7 +142,6 @@ class LastReleaseIT {
         NodeUnderTest w1 = cluster.node("w1");
         operator = new UnretriedCalls(loop.vertx(), eu.access());
         stored = new StoredKeys(eu.client());
-        FillerKeys.write(eu.client());
         progress.log("The keys are written.");
         heldLease =
                 operator.expect(200, w1, "POST /v1/locks/held?lease=1d").json().getString("lease_id");
@@ -185,7 +183,7 @@ class LastReleaseIT {
     }
 
     private void checkOldFeatures() {
-        stored.assertUnchanged(eu.client());
+        stored.assertSamplesUnchanged(eu.client());
         for (NodeUnderTest node : cluster.nodes()) {
             operator.expect(409, node, "POST /v1/locks/held");
             operator.expect(200, node, "PUT /v1/locks/held?lease_id=" + heldLease);
@@ -224,14 +222,13 @@ class LastReleaseIT {
     private void restoreBackup() throws IOException {
         SiteUnderTest restored = startSite("restored", next, 0, 1);
         next.trivet(restored.cluster(), "w1", "restore", exchange + "/released.backup");
-        FillerKeys.assertComplete(restored.client());
-        stored.assertSameContent(restored.client());
+        stored.assertRestored(restored.client());
         euLoad.assertWholeTransfers(restored.client());
     }
 
     private void assertNothingLost() {
         eu.catchUpBothWays(us);
-        FillerKeys.assertComplete(eu.client());
+        stored.assertFillerComplete(eu.client());
         Map<String, String> values = eu.values("shop/");
         keyLoad.writesByKey()
                 .forEach((key, writes) -> assertEquals(UnretriedLoad.VALUE_PREFIX + writes, values.get(key), key));
