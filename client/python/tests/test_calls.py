@@ -19,6 +19,9 @@ def test_values_keep_their_form(db: Trivet, key: str) -> None:
     assert document.content_type == "application/json"
     assert text.expires_at and not binary.expires_at
     assert [db.get(entry.key) for entry in entries] == entries
+    read = db.get(text.key)
+    assert read and read.modified_at and read.fencing_number
+    assert (read.modified_at, read.fencing_number) == (text.modified_at, text.fencing_number)
 
 
 @pytest.mark.parametrize("name", ["user#42", "a b", "..", ".", "a/../b", "/a//", "?%41+&", "ü🔑\n", "a/increment"])

@@ -205,6 +205,13 @@ function versionOf({ message: { headers } }: Reply) {
 }
 
 function toEntry(key: string, reply: Reply): Entry {
-  const { "content-type": type = "", "trivet-expires-at": expiry } = reply.message.headers;
-  return new Entry({ key, type, expires_at: expiry?.toString(), ...versionOf(reply) }, reply.body);
+  const { headers } = reply.message;
+  const item = {
+    key,
+    type: headers["content-type"] ?? "",
+    fencing_number: headers["trivet-fencing-number"]?.toString(),
+    modified_at: headers["trivet-modified-at"]?.toString(),
+    expires_at: headers["trivet-expires-at"]?.toString(),
+  };
+  return new Entry({ ...item, ...versionOf(reply) }, reply.body);
 }

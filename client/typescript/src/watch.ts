@@ -5,7 +5,7 @@ import type { Trivet } from "./client.js";
 import { backoffMs, type Cluster } from "./cluster.js";
 import { isTemporary, localProblem, notDone, NotDoneError } from "./errors.js";
 import { isEventStream, onAbort, type RemoteNode } from "./node.js";
-import { Entry, type Item } from "./wire.js";
+import { decodeJson, Entry, type Item } from "./wire.js";
 
 export interface WatchOptions extends CallOptions {
   /** Starts with a `reset`, and so reports the keys that already exist. */
@@ -39,7 +39,7 @@ export async function* watch(db: Trivet, cluster: Cluster, prefix: string, optio
     try {
       for await (const { event, data = "{}", id } of stream(cluster, prefix, lastId, signal)) {
         cluster.throwIfAborted({ signal });
-        const item: Item & { resumed?: boolean } = JSON.parse(data);
+        const item = decodeJson<Item & { resumed?: boolean }>(data);
         // A reset before "ready" needs no action, because "ready" then reports the gap too.
         if (event === "ready" || (event === "reset" && ready)) {
           const mustList = (started || existing) && !item.resumed;

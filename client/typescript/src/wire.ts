@@ -6,6 +6,8 @@ export interface Item {
   etag: string;
   version: number;
   type: string;
+  fencing_number?: string | undefined;
+  modified_at?: string | undefined;
   expires_at?: string | undefined;
   value?: { text: string } | { base64: string };
   status?: number;
@@ -28,7 +30,7 @@ export function encodeQuery(query: Query): string {
 
 // JSON.parse rounds 64-bit numbers, so they pass through it as strings. The two patterns cannot match inside a key or
 // a value, because quotes are escaped there.
-export function decodeJson<T>(body: Buffer): T {
+export function decodeJson<T>(body: Buffer | string): T {
   return JSON.parse(body.toString().replace(/"(counter|fencing_number)":\s*(-?\d+)/g, '"$1":"$2"'));
 }
 
@@ -44,8 +46,12 @@ export class Entry {
   /** Is 1 for a new key, and one more after each change. */
   readonly version: number;
   readonly contentType: string;
+  /** The time of the last write. A node of release 1.2 reports it only in lists and watches. */
+  readonly modifiedAt: Date | undefined;
   readonly expiresAt: Date | undefined;
   readonly value: Uint8Array;
+  // A public bigint would make JSON.stringify(entry) throw.
+  readonly #fencingNumber: bigint | undefined;
 
   /** @internal */
   constructor(item: Item, value = decodeValue(item.value!)) {
@@ -53,8 +59,15 @@ export class Entry {
     this.etag = item.etag;
     this.version = item.version;
     this.contentType = item.type;
+    this.#fencingNumber = item.fencing_number === undefined ? undefined : BigInt(item.fencing_number);
+    this.modifiedAt = item.modified_at === undefined ? undefined : new Date(item.modified_at);
     this.expiresAt = item.expires_at === undefined ? undefined : new Date(item.expires_at);
     this.value = value;
+  }
+
+  /** Grows with each change, even across a deletion. Watches report it from cluster version 4 on. */
+  get fencingNumber(): bigint | undefined {
+    return this.#fencingNumber;
   }
 
   /** Throws a `TypeError` if the value is not UTF-8. */

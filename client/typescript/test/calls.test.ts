@@ -11,6 +11,9 @@ test("stores text, bytes and JSON", async (t) => {
   const entry = await db.get(key);
   assert.equal(entry?.text(), "\uFEFFgrün");
   assert.ok(Number(entry.expiresAt) > 0);
+  assert.ok(entry.modifiedAt && entry.fencingNumber);
+  const listed = (await db.snapshot(key)).get(key);
+  assert.deepEqual([listed?.modifiedAt, listed?.fencingNumber], [entry.modifiedAt, entry.fencingNumber]);
   await db.put(key, Uint8Array.of(0, 255), { contentType: "text/event-stream" });
   assert.deepEqual((await db.get(key))?.value, Buffer.of(0, 255));
   assert.deepEqual((await db.snapshot(key)).get(key)?.value, Buffer.of(0, 255));

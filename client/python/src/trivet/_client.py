@@ -70,8 +70,17 @@ class Trivet(Writes[WriteResult, bool, int]):
 
         def decode(response: BaseHTTPResponse) -> Entry:
             headers = response.headers
-            version, expires_at = int(headers["Trivet-Version"]), time_of(headers.get("Trivet-Expires-At"))
-            return Entry(key, response.data, headers["ETag"], version, headers.get("Content-Type"), expires_at)
+            fencing_number = headers.get("Trivet-Fencing-Number")
+            return Entry(
+                key,
+                response.data,
+                headers["ETag"],
+                int(headers["Trivet-Version"]),
+                headers.get("Content-Type"),
+                time_of(headers.get("Trivet-Expires-At")),
+                time_of(headers.get("Trivet-Modified-At")),
+                int(fencing_number) if fencing_number else None,
+            )
 
         return self._unless_absent(Request("GET", f"/v1/kv/{path_segment(check_key(key))}"), decode)
 

@@ -28,6 +28,9 @@ class Entry:
     version: int
     content_type: str | None
     expires_at: datetime | None
+    # Nodes of release 1.2 omit these fields in some responses, so comparisons ignore them.
+    modified_at: datetime | None = field(default=None, compare=False)
+    fencing_number: int | None = field(default=None, compare=False)
 
     @property
     def text(self) -> str:
@@ -40,7 +43,16 @@ class Entry:
 def entry_of(item: Json) -> Entry:
     value = item["value"]
     data = value["text"].encode() if "text" in value else base64.b64decode(value["base64"])
-    return Entry(item["key"], data, item["etag"], item["version"], item.get("type"), time_of(item.get("expires_at")))
+    return Entry(
+        item["key"],
+        data,
+        item["etag"],
+        item["version"],
+        item.get("type"),
+        time_of(item.get("expires_at")),
+        time_of(item.get("modified_at")),
+        item.get("fencing_number"),
+    )
 
 
 def time_of(text: str | None) -> datetime | None:
