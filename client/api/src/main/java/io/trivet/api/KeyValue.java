@@ -38,10 +38,13 @@ public interface KeyValue {
     /** Returns 1 for a new key, and one more with each change. The version starts again after a deletion. */
     long version();
 
-    /** Returns the last change's {@link WriteResult#fencingNumber()}. The entries of a watch lack it. */
+    /** Returns the last change's {@link WriteResult#fencingNumber()}. Watches report it from cluster version 4 on. */
     OptionalLong fencingNumber();
 
-    /** Returns the time of the last write, to the second or better. Reads in a batch do not report it. */
+    /**
+     * Returns the time of the last write, to the millisecond. A node of release 1.2 reports whole seconds for a single
+     * read, and no time in a batch or a transaction.
+     */
     Optional<Instant> modifiedAt();
 
     /** Returns the expiry, if the key has one. */

@@ -43,7 +43,7 @@ public final class StartupTraining {
                 .putHeader("Trivet-Version", "1")
                 .putHeader("Trivet-Replica", "w1")
                 .putHeader("Trivet-Fencing-Number", "1")
-                .putHeader("Last-Modified", "Thu, 01 Jan 2026 00:00:00 GMT")
+                .putHeader("Trivet-Modified-At", "2026-01-01T00:00:00.001Z")
                 .end(request.path().equals("/v1/kv") ? "{\"keys\":[]}" : "1");
     }
 }

@@ -45,7 +45,7 @@ record HistoryRequests(CallDispatcher dispatcher, Future<Problem> abortedBy) {
                 json.getString("change"),
                 json.getInstant("time"),
                 Optional.ofNullable(json.getString("user")),
-                json.containsKey("etag") ? Optional.of(new StoredValue(json)) : Optional.empty());
+                json.containsKey("etag") ? Optional.of(StoredValue.of(json)) : Optional.empty());
     }
 
     /** Later pages use the absolute time of the first page, because a duration would move on. */

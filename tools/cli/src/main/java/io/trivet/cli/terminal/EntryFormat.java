@@ -23,6 +23,8 @@ public final class EntryFormat {
                 .put("type", entry.contentType())
                 .put("etag", entry.etag())
                 .put("version", entry.version());
+        entry.fencingNumber().ifPresent(number -> json.put("fencing_number", number));
+        entry.modifiedAt().ifPresent(time -> json.put("modified_at", time.toString()));
         entry.expiresAt().ifPresent(time -> json.put("expires_at", time.toString()));
         if (entry.conflicts().orElse(0) > 0) {
             json.put("conflicts", entry.conflicts().getAsInt());

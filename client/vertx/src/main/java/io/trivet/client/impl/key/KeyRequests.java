@@ -85,7 +85,7 @@ public final class KeyRequests {
                 new NodeRequest<>(HttpMethod.GET, uri, Kind.QUICK, response -> switch (response.status()) {
                     case 404 -> Optional.empty();
                     case 304 -> Optional.of(known);
-                    default -> Optional.of(new StoredValue(key, response));
+                    default -> Optional.of(StoredValue.of(key, response));
                 });
         request.allowsAbsentKey = true;
         return request;
@@ -184,7 +184,7 @@ public final class KeyRequests {
         return new NodeRequest<>(HttpMethod.GET, uri, Kind.SLOW, response -> {
             JsonObject page = response.json();
             List<KeyValue> entries = page.getJsonArray("keys").stream()
-                    .<KeyValue>map(entry -> new StoredValue((JsonObject) entry))
+                    .map(entry -> StoredValue.of((JsonObject) entry))
                     .toList();
             List<String> folders = page.getJsonArray("folders", JsonArray.of()).stream()
                     .map(String.class::cast)

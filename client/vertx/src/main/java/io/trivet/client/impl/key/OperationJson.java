@@ -47,7 +47,7 @@ public final class OperationJson {
     }
 
     public static Optional<KeyValue> read(JsonObject result) {
-        return existed(result) ? Optional.of(new StoredValue(result)) : Optional.empty();
+        return existed(result) ? Optional.of(StoredValue.of(result)) : Optional.empty();
     }
 
     public static boolean existed(JsonObject result) {

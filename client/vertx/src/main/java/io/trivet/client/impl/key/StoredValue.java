@@ -2,6 +2,7 @@ package io.trivet.client.impl.key;
 
 import io.trivet.api.KeyValue;
 import io.trivet.client.impl.call.NodeResponse;
+import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
@@ -12,46 +13,60 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** A key as a node reported it. Times are parsed on demand, because few callers need them. */
-public final class StoredValue implements KeyValue {
-    private final String key;
-    private final Buffer value;
-    private final int size;
-    private final String contentType;
-    private final String etag;
-    private final long version;
-    private final long fencingNumber;
-    private final String modifiedAt;
-    private final String expiresAt;
-    private final OptionalInt conflicts;
+/**
+ * A key as a node reported it. Times are parsed on demand, because few callers need them.
+ *
+ * @param bytes null if the value was left out
+ */
+public record StoredValue(
+        String key,
+        Buffer bytes,
+        int size,
+        String contentType,
+        String etag,
+        long version,
+        OptionalLong fencingNumber,
+        String modifiedText,
+        String expiresText,
+        OptionalInt conflicts)
+        implements KeyValue {
 
-    /** Reads the response to a GET. */
-    StoredValue(String key, NodeResponse response) {
-        this.key = key;
-        value = response.body();
-        size = value.length();
-        contentType = response.headers().get(HttpHeaders.CONTENT_TYPE);
-        etag = response.etag();
-        version = response.version();
-        fencingNumber = response.headers().contains(NodeResponse.FENCING_NUMBER) ? response.fencingNumber() : 0;
-        modifiedAt = response.headers().get(HttpHeaders.LAST_MODIFIED);
-        expiresAt = response.headers().get("trivet-expires-at");
-        String further = response.headers().get("trivet-conflicts");
-        conflicts = OptionalInt.of(further == null ? 0 : Integer.parseInt(further));
+    /** Reads the response to a GET. A node of release 1.2 sends the time only in Last-Modified. */
+    static KeyValue of(String key, NodeResponse response) {
+        MultiMap headers = response.headers();
+        String modified = headers.get("trivet-modified-at");
+        String conflicts = headers.get("trivet-conflicts");
+        return new StoredValue(
+                key,
+                response.body(),
+                response.body().length(),
+                headers.get(HttpHeaders.CONTENT_TYPE),
+                response.etag(),
+                response.version(),
+                ifKnown(headers.contains(NodeResponse.FENCING_NUMBER) ? response.fencingNumber() : 0),
+                modified == null ? headers.get(HttpHeaders.LAST_MODIFIED) : modified,
+                headers.get("trivet-expires-at"),
+                OptionalInt.of(conflicts == null ? 0 : Integer.parseInt(conflicts)));
     }
 
-    /** Reads an entry of a list, a batch or a watch. */
-    public StoredValue(JsonObject json) {
-        key = Objects.requireNonNull(json.getString("key"), "the key is missing");
-        value = json.containsKey("value") ? decode(json.getJsonObject("value")) : null;
-        size = value == null ? json.getInteger("size") : value.length();
-        contentType = json.getString("type");
-        etag = Objects.requireNonNull(json.getString("etag"), "the ETag is missing");
-        version = json.getLong("version");
-        fencingNumber = json.getLong("fencing_number", 0L);
-        modifiedAt = json.getString("modified_at");
-        expiresAt = json.getString("expires_at");
-        conflicts = json.containsKey("conflicts") ? OptionalInt.of(json.getInteger("conflicts")) : OptionalInt.empty();
+    /** Reads an entry of a list, a batch, a transaction, a watch or a history. */
+    public static KeyValue of(JsonObject json) {
+        Buffer bytes = json.containsKey("value") ? decode(json.getJsonObject("value")) : null;
+        return new StoredValue(
+                Objects.requireNonNull(json.getString("key"), "the key is missing"),
+                bytes,
+                bytes == null ? json.getInteger("size") : bytes.length(),
+                json.getString("type"),
+                Objects.requireNonNull(json.getString("etag"), "the ETag is missing"),
+                json.getLong("version"),
+                ifKnown(json.getLong("fencing_number", 0L)),
+                json.getString("modified_at"),
+                json.getString("expires_at"),
+                json.containsKey("conflicts") ? OptionalInt.of(json.getInteger("conflicts")) : OptionalInt.empty());
+    }
+
+    private static OptionalLong ifKnown(long fencingNumber) {
+        return fencingNumber == 0 ? OptionalLong.empty() : OptionalLong.of(fencingNumber);
     }
 
     static Buffer decode(JsonObject value) {
@@ -61,63 +76,28 @@ public final class StoredValue implements KeyValue {
     }
 
     @Override
-    public String key() {
-        return key;
-    }
-
-    @Override
     public boolean hasValue() {
-        return value != null;
+        return bytes != null;
     }
 
     @Override
     public byte[] value() {
-        if (value == null) {
+        if (bytes == null) {
             throw new IllegalStateException("The value of '" + key + "' was left out. Read the key to get it.");
         }
-        return value.getBytes();
-    }
-
-    @Override
-    public int size() {
-        return size;
-    }
-
-    @Override
-    public String contentType() {
-        return contentType;
-    }
-
-    @Override
-    public String etag() {
-        return etag;
-    }
-
-    @Override
-    public long version() {
-        return version;
-    }
-
-    @Override
-    public OptionalLong fencingNumber() {
-        return fencingNumber == 0 ? OptionalLong.empty() : OptionalLong.of(fencingNumber);
+        return bytes.getBytes();
     }
 
     @Override
     public Optional<Instant> modifiedAt() {
-        return modifiedAt != null && modifiedAt.endsWith("Z")
-                ? Optional.of(Instant.parse(modifiedAt))
-                : NodeResponse.parseDate(modifiedAt);
+        return modifiedText != null && modifiedText.endsWith("Z")
+                ? Optional.of(Instant.parse(modifiedText))
+                : NodeResponse.parseDate(modifiedText);
     }
 
     @Override
     public Optional<Instant> expiresAt() {
-        return Optional.ofNullable(expiresAt).map(Instant::parse);
-    }
-
-    @Override
-    public OptionalInt conflicts() {
-        return conflicts;
+        return Optional.ofNullable(expiresText).map(Instant::parse);
     }
 
     @Override
@@ -125,7 +105,7 @@ public final class StoredValue implements KeyValue {
         return other instanceof StoredValue that
                 && key.equals(that.key)
                 && etag.equals(that.etag)
-                && Objects.equals(expiresAt, that.expiresAt);
+                && Objects.equals(expiresText, that.expiresText);
     }
 
     @Override

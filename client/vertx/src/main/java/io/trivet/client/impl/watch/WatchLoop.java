@@ -229,7 +229,7 @@ final class WatchLoop {
         return new KeyEvent(
                 type,
                 Objects.requireNonNull(json.getString("key"), "the key is missing"),
-                type == Type.PUT ? new StoredValue(json) : null);
+                type == Type.PUT ? StoredValue.of(json) : null);
     }
 
     /** A reset before {@code ready} needs no action, because {@code ready} then reports the gap too. */

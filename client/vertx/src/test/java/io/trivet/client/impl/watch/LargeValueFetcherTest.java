@@ -21,7 +21,7 @@ class LargeValueFetcherTest {
 
     private static KeyEvent put(String key, int version) {
         JsonObject entry = JsonObject.of("key", key, "etag", "e" + version, "version", version, "size", 1);
-        return new KeyEvent(Type.PUT, key, new StoredValue(entry));
+        return new KeyEvent(Type.PUT, key, StoredValue.of(entry));
     }
 
     @Test
