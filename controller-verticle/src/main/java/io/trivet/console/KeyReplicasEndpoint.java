@@ -1,18 +1,17 @@
 package io.trivet.console;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyState;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.WorkerStorageClient;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
-import io.trivet.http.server.EntityTags;
 import io.trivet.http.server.Route;
 import io.trivet.http.service.ClusterLookup;
 import io.trivet.http.service.RequestFieldParser;
-import io.trivet.http.service.ValueJson;
+import io.trivet.http.service.ResultJson;
 import io.trivet.http.service.VersionsJson;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -92,14 +91,9 @@ final class KeyReplicasEndpoint implements Route.Endpoint {
                 .put("version", row.state().version())
                 .put("clock", VersionsJson.clock(row.state()))
                 .put("written_at", row.state().writtenAt());
-        if (row.state().content() instanceof KeyState.Content.Value value) {
-            json.put("etag", EntityTags.format(row.state().etag()))
-                    .put("type", value.mediaType())
-                    .put("size", value.bytes().length());
-            if (value.bytes().length() <= MAX_VALUE_BYTES) {
-                json.put("value", ValueJson.tagged(value.bytes()));
-            }
-        } else {
+        Optional<Bytes> value = row.state().content().value().filter(bytes -> bytes.length() <= MAX_VALUE_BYTES);
+        ResultJson.putKey(json, KeyMetadata.of(row.state()), value);
+        if (row.isTombstone()) {
             json.put("deleted", true);
         }
     }

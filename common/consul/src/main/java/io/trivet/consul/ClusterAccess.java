@@ -85,11 +85,12 @@ final class ClusterAccess {
      * @return the record as it is afterwards
      */
     Future<ListedKey> correctExpiry(ListedKey stored) {
-        boolean isAhead = agreedTime() > 0 && stored.writtenAt() > agreedTime() + Scheduler.MAX_CLOCK_SKEW_MILLIS;
+        long writtenAt = stored.metadata().writtenAt();
+        boolean isAhead = agreedTime() > 0 && writtenAt > agreedTime() + Scheduler.MAX_CLOCK_SKEW_MILLIS;
         if (!isAhead || stored.expiresAt() == KeyState.NEVER || !stored.key().startsWith(WatchFilter.GATEWAY_RECORDS)) {
             return Future.succeededFuture(stored);
         }
-        Action touch = new Action.Touch(Math.max(1, stored.expiresAt() - stored.writtenAt()));
+        Action touch = new Action.Touch(Math.max(1, stored.expiresAt() - writtenAt));
         return write(stored.key(), touch, Precondition.ifNextVersion(stored.version() + 1))
                 .compose(touched -> read(stored.key()))
                 .map(found -> found.orElse(stored))

@@ -59,8 +59,8 @@ record ConsulEntry(
 
     static ConsulEntry of(ListedKey stored) {
         Bytes value = stored.value().orElse(Bytes.EMPTY);
-        long index = indexOf(stored.fencingNumber());
-        Matcher type = TYPE.matcher(stored.contentType());
+        long index = indexOf(stored.metadata().fencingNumber());
+        Matcher type = TYPE.matcher(stored.metadata().contentType());
         if (!type.matches()) {
             return new ConsulEntry(stored.key(), value, 0, "", false, 0, index, index);
         }

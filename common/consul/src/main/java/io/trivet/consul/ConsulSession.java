@@ -78,7 +78,7 @@ record ConsulSession(ListedKey stored, JsonObject fields) {
     }
 
     boolean isLive() {
-        return !stored.contentType().equals(ENDED);
+        return !stored.metadata().contentType().equals(ENDED);
     }
 
     /** Returns when the session has ended, or when it is due without a renewal. */

@@ -87,7 +87,7 @@ final class QueryReader {
         for (ListedKey item : items) {
             sessions.visible(item).ifPresent(entry -> {
                 entries.add(entry);
-                writtenAt = Math.max(writtenAt, item.writtenAt());
+                writtenAt = Math.max(writtenAt, item.metadata().writtenAt());
                 changesAt = Math.min(changesAt, item.expiresAt());
             });
         }

@@ -1,7 +1,7 @@
 package io.trivet.consul;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyClock;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
@@ -44,8 +44,7 @@ final class ConsulFormatTest {
     }
 
     private static ConsulEntry entryWithType(String type) {
-        KeyClock clock = KeyClock.of(FENCING_NUMBER);
-        return ConsulEntry.of(
-                new ListedKey(KEY, RowStamp.NONE, 1, KeyState.NEVER, 0, type, 0, Optional.of(Bytes.EMPTY), clock, 0));
+        KeyMetadata metadata = new KeyMetadata(RowStamp.NONE, 1, KeyState.NEVER, 0, type, 0, FENCING_NUMBER);
+        return ConsulEntry.of(new ListedKey(KEY, metadata, Optional.of(Bytes.EMPTY), Bytes.EMPTY, 0));
     }
 }

@@ -88,6 +88,7 @@ paths:
             Trivet-Replica: { $ref: '#/components/headers/Replica' }
             Trivet-Consistency: { $ref: '#/components/headers/Consistency' }
             Trivet-Operation: { $ref: '#/components/headers/Operation' }
+            Trivet-Modified-At: { $ref: '#/components/headers/ModifiedAt' }
             Trivet-Expires-At: { $ref: '#/components/headers/ExpiresAt' }
           content:
             # Generators take the first type, so a generated client returns bytes.
@@ -693,7 +694,7 @@ paths:
               schema: { type: string }
               example: |
                 event: put
-                data: {"key":"users/1","version":3,"etag":"\"AAAAAAABAAAAAAAAAAAAAw\"","size":5,"type":"text/plain","modified_at":"2026-01-01T00:00:00Z"}
+                data: {"key":"users/1","version":3,"etag":"\"AAAAAAABAAAAAAAAAAAAAw\"","size":5,"type":"text/plain","modified_at":"2026-01-01T00:00:00Z","fencing_number":3}
         '400': { $ref: '#/components/responses/Malformed' }
         '503': { $ref: '#/components/responses/NotDone' }
   /v1/batch:
@@ -745,7 +746,9 @@ paths:
                     etag: '"AAAAAAABAAAAAAAAAAAABA"'
                     version: 7
                     fencing_number: 7
+                    size: 5
                     type: text/plain
+                    modified_at: '2026-01-01T00:00:00Z'
                     value: { text: world }
                     operation: 0190163d-8694-739b-aea5-966c26f8ad92
                     key: b
@@ -2079,6 +2082,9 @@ components:
     Operation:
       description: The idempotency key of this operation. To retry, send it as `Idempotency-Key` within 30 s.
       schema: { type: string, format: uuid }
+    ModifiedAt:
+      description: The time of the last write, to the millisecond
+      schema: { type: string, format: date-time }
     ExpiresAt:
       description: The expiry time; absent if the key never expires
       schema: { type: string, format: date-time }
@@ -2656,6 +2662,7 @@ components:
               etag: { $ref: '#/components/schemas/Etag' }
               type: { type: string }
               size: { type: integer }
+              modified_at: { type: string, format: date-time, description: The same as `time` }
               expires_at: { type: string, format: date-time }
               value: { $ref: '#/components/schemas/Value' }
     PastTransaction:
@@ -2789,6 +2796,8 @@ components:
               version: { $ref: '#/components/schemas/Version' }
               fencing_number: { type: integer, format: int64, description: As in the header Trivet-Fencing-Number }
               counter: { type: integer, format: int64, description: The sum after an increment }
+              size: { type: integer, description: The size of the value in bytes }
+              modified_at: { type: string, format: date-time }
               type: { type: string }
               value: { $ref: '#/components/schemas/Value' }
               expires_at: { type: string, format: date-time }
@@ -2871,6 +2880,8 @@ components:
           version: { $ref: '#/components/schemas/Version' }
           fencing_number: { type: integer, format: int64, description: As in the header Trivet-Fencing-Number }
           counter: { type: integer, format: int64, description: The sum after an increment }
+          size: { type: integer, description: The size of the value in bytes }
+          modified_at: { type: string, format: date-time }
           type: { type: string }
           value: { $ref: '#/components/schemas/Value' }
           expires_at: { type: string, format: date-time }
@@ -2986,6 +2997,9 @@ components:
         clock: { $ref: '#/components/schemas/Clock' }
         etag: { $ref: '#/components/schemas/Etag' }
         source: { type: string, description: The worker that answered }
+        size: { type: integer, description: The size of the value in bytes }
+        fencing_number: { type: integer, format: int64, description: As in the header Trivet-Fencing-Number }
+        modified_at: { type: string, format: date-time }
         expires_at: { type: string, format: date-time }
     JsonValueStored:
       type: object

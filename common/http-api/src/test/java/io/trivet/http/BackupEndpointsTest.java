@@ -8,7 +8,7 @@ import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.backup.BackupResponse.Status;
 import io.trivet.core.backup.FencingFloor;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyClock;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.KeyState.Content.Value;
 import io.trivet.core.data.ListedKey;
@@ -73,10 +73,14 @@ final class BackupEndpointsTest {
         return frames;
     }
 
+    private static ListedKey item(Bytes shared) {
+        KeyMetadata metadata = new KeyMetadata(RowStamp.NONE, 3, 255, 0, "t", 1, 0);
+        return new ListedKey(Bytes.utf8("k"), metadata, Optional.of(Bytes.utf8("v")), shared, 0);
+    }
+
     @Test
     void streamsCopiesRestartsAndUpdatesAsDocumented() throws IOException, InterruptedException {
-        ListedKey item = new ListedKey(
-                Bytes.utf8("k"), RowStamp.NONE, 3, 255, 0, "t", 1, Optional.of(Bytes.utf8("v")), KeyClock.NONE, 0);
+        ListedKey item = item(Bytes.EMPTY);
         Deque<BackupResponse> script = new ArrayDeque<>(List.of(
                 BackupResponse.of(Status.DONE),
                 BackupResponse.of(Status.START_AGAIN),
@@ -104,17 +108,7 @@ final class BackupEndpointsTest {
         Bytes shared = TestVersions.conflict(
                 new Version(new SiteId("eu", 1), 4, 9, 255, new Value(Bytes.utf8("v"), "t")),
                 new Version(new SiteId("us", 1), 2, 8, KeyState.NEVER, new Value(Bytes.utf8("w"), "u")));
-        ListedKey item = new ListedKey(
-                Bytes.utf8("k"),
-                RowStamp.NONE,
-                3,
-                255,
-                0,
-                "t",
-                1,
-                Optional.of(Bytes.utf8("v")),
-                new KeyClock(0, shared),
-                0);
+        ListedKey item = item(shared);
         SERVER.backups = (request, timeout) -> request.partition() == 1 && request.step() instanceof Step.Copy
                 ? Future.succeededFuture(new BackupResponse(Status.DONE, List.of(item), List.of()))
                 : respond(Status.DONE);

@@ -90,7 +90,7 @@ class FastPathTest {
     private static String describeResponse(HttpTestServer from, String request) {
         try (RawHttpClient client = from.connect()) {
             RawHttpResponse response = client.send(request).read();
-            List.of("date", "last-modified", "trivet-expires-at", "trivet-operation")
+            List.of("date", "last-modified", "trivet-modified-at", "trivet-expires-at", "trivet-operation")
                     .forEach(name -> response.headers().replace(name, "varies"));
             return response.status() + " " + response.headers() + " " + response.text();
         }

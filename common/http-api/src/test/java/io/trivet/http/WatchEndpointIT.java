@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.watch.SampleEventIds;
 import io.trivet.http.backend.WatchSettings;
 import io.vertx.core.json.JsonObject;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
@@ -45,20 +46,45 @@ class WatchEndpointIT {
     }
 
     @Test
-    void aPutEventMatchesTheListedKey() {
+    void aKeyHasTheSameMetadataInEveryResponse() {
         try (EventStreamClient client = ready("/v1/watch")) {
             assertEquals("text/event-stream", client.header("Content-Type"));
             assertEquals("no-store", client.header("Cache-Control"));
             RawHttpResponse written = SERVER.put("/v1/kv/a%20b?ttl=1h", "hello", "Content-Type: text/plain");
             JsonObject received = put(client);
-            JsonObject listed = new JsonObject(SERVER.get("/v1/kv").text())
-                    .getJsonArray("keys")
-                    .getJsonObject(0);
-            // Only lists have this field.
-            listed.remove("fencing_number");
-            assertEquals(listed, received);
             assertEquals(written.header("etag").orElseThrow(), received.getString("etag"));
+            assertEquals(
+                    received,
+                    new JsonObject(SERVER.get("/v1/kv").text())
+                            .getJsonArray("keys")
+                            .getJsonObject(0));
+            assertEquals(received, readWith("/v1/batch"));
+            assertEquals(received, readWith("/v1/txn"));
+            RawHttpResponse read = SERVER.get("/v1/kv/a%20b");
+            Map<String, String> headers = Map.of(
+                    "version", "trivet-version",
+                    "etag", "etag",
+                    "size", "content-length",
+                    "type", "content-type",
+                    "modified_at", "trivet-modified-at",
+                    "expires_at", "trivet-expires-at",
+                    "fencing_number", "trivet-fencing-number");
+            received.remove("key");
+            assertEquals(headers.keySet(), received.fieldNames());
+            headers.forEach((field, header) ->
+                    assertEquals(received.getString(field), read.header(header).orElseThrow()));
         }
+    }
+
+    /** Returns the result of a get, without its value and the fields that describe the operation. */
+    private static JsonObject readWith(String path) {
+        String body = "{\"operations\": [{\"op\": \"get\", \"key\": \"a b\"}]}";
+        JsonObject result = new JsonObject(
+                        SERVER.call("POST", path, body).is(200).text())
+                .getJsonArray("results")
+                .getJsonObject(0);
+        result.fieldNames().removeAll(Set.of("status", "operation", "replica", "value"));
+        return result;
     }
 
     @Test
@@ -68,7 +94,7 @@ class WatchEndpointIT {
             SERVER.delete("/v1/kv/a").is(204);
             JsonObject gone = data(client.next().orElseThrow(), "delete");
             assertEquals("a", gone.getString("key"));
-            assertEquals(Set.of("key", "modified_at"), gone.fieldNames());
+            assertEquals(Set.of("key", "modified_at", "fencing_number"), gone.fieldNames());
         }
     }
 

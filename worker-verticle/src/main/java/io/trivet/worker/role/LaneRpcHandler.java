@@ -68,7 +68,9 @@ final class LaneRpcHandler implements RpcHandler {
         } else if (request instanceof RpcRequest.TransferLeadership transfer) {
             return transferLeadership(transfer.partition(), transfer.targetWorker());
         } else if (request instanceof RpcRequest.PollChanges watch) {
-            return watchFeed.poll(from.address(), watch.poll()).map(RpcResponse.PolledChanges::new);
+            return watchFeed
+                    .poll(from.address(), watch.poll())
+                    .map(changes -> new RpcResponse.PolledChanges(changes, hasFourthVersion()));
         } else if (request instanceof RpcRequest.Backup backup) {
             return backups.handle(backup.request()).map(RpcResponse.BackupPart::new);
         } else if (request instanceof RpcRequest.Link link) {
@@ -84,12 +86,16 @@ final class LaneRpcHandler implements RpcHandler {
         return Future.failedFuture("unsupported request for a lane");
     }
 
-    /** Release 1.2 cannot read the size of a history. */
-    private LanePage inClusterFormat(LanePage page) {
-        if (lane.replicas()
+    private boolean hasFourthVersion() {
+        return lane.replicas()
                 .flatMap(LaneReplicas::map)
                 .filter(ClusterMap::hasFourthVersion)
-                .isPresent()) {
+                .isPresent();
+    }
+
+    /** Release 1.2 cannot read the size of a history. */
+    private LanePage inClusterFormat(LanePage page) {
+        if (hasFourthVersion()) {
             return page;
         }
         var items = page.items().stream().map(item -> item.withHistoryBytes(0)).toList();

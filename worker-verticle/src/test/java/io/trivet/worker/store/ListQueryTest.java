@@ -242,7 +242,7 @@ class ListQueryTest {
         assertEquals(Optional.of(Bytes.utf8("value")), listed.items().get(0).value());
         assertEquals(stamp(1, 1), without.etag());
         assertEquals(7, without.version());
-        assertEquals("text/plain", without.contentType());
+        assertEquals("text/plain", without.metadata().contentType());
         assertEquals(KeyState.NEVER, without.expiresAt());
     }
 

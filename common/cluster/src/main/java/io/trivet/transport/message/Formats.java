@@ -4,6 +4,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowCodec;
 import io.trivet.core.data.RowStamp;
@@ -35,6 +36,14 @@ final class Formats {
 
     /** Unlike {@link #INT}, this format allows -1 for "none". */
     static final Format<Integer> INDEX = PARTITION;
+
+    /** A new field of a key gets a second line here, so the messages that carry metadata need no new codes. */
+    static final Format<KeyMetadata> METADATA = new FormatTable<KeyMetadata>("metadata")
+            .add(0, KeyMetadata.class, STAMP, LONG, EXPIRY, LONG, TEXT, INT, LONG);
+
+    /** The form of release 1.2. It drops the fencing number, so the receiver reads 0. */
+    static final Format<KeyMetadata> SHORT_METADATA =
+            fields(KeyMetadata.class, STAMP, LONG, EXPIRY, LONG, TEXT, INT, of(0, (out, number) -> {}, in -> 0L));
 
     private Formats() {}
 

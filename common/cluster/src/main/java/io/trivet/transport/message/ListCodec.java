@@ -6,6 +6,7 @@ import static io.trivet.transport.message.Formats.FIXED_LONG;
 import static io.trivet.transport.message.Formats.INT;
 import static io.trivet.transport.message.Formats.LONG;
 import static io.trivet.transport.message.Formats.PARTITION;
+import static io.trivet.transport.message.Formats.SHORT_METADATA;
 import static io.trivet.transport.message.Formats.always;
 import static io.trivet.transport.message.Formats.fields;
 import static io.trivet.transport.message.Formats.oneOf;
@@ -13,10 +14,9 @@ import static io.trivet.transport.message.Formats.oneOf;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyClock;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
-import io.trivet.core.data.RowStamp;
 import io.trivet.core.listing.LanePage;
 import io.trivet.core.listing.LaneQuery;
 import io.trivet.core.listing.SnapshotMark;
@@ -84,35 +84,26 @@ final class ListCodec {
 
     private static void writeKey(ByteWriter out, ListedKey item, boolean extended) {
         out.writeBytes(item.key());
-        out.writeStamp(item.etag());
-        out.writeVarint(item.version());
-        out.writeExpiry(item.expiresAt());
-        out.writeVarint(item.writtenAt());
-        out.writeString(item.contentType());
-        out.writeVarint(item.size());
+        SHORT_METADATA.write(out, item.metadata());
         out.writeByte((item.value().isPresent() ? HAS_VALUE : 0) | (item.historyBytes() > 0 ? HAS_HISTORY : 0));
         item.value().ifPresent(out::writeBytes);
         if (item.historyBytes() > 0) {
             out.writeVarint(item.historyBytes());
         }
         if (extended) {
-            out.writeVarint(item.fencingNumber());
+            out.writeVarint(item.metadata().fencingNumber());
         }
         item.value().ifPresent(value -> out.writeBytes(item.shared()));
     }
 
     private static ListedKey readKey(ByteReader in, boolean extended) {
         Bytes key = in.readBytes();
-        RowStamp etag = in.readStamp();
-        long version = in.readVarint();
-        long expiresAt = in.readExpiry();
-        long writtenAt = in.readVarint();
-        String contentType = in.readString();
-        int size = in.readVarint(Integer.MAX_VALUE);
+        KeyMetadata metadata = SHORT_METADATA.read(in);
         int flags = in.readByte(HAS_VALUE | HAS_HISTORY);
         Optional<Bytes> value = (flags & HAS_VALUE) != 0 ? Optional.of(in.readBytes()) : Optional.empty();
         int historyBytes = (flags & HAS_HISTORY) != 0 ? in.readVarint(Integer.MAX_VALUE) : 0;
-        KeyClock clock = new KeyClock(extended ? in.readVarint() : 0, value.isEmpty() ? Bytes.EMPTY : in.readBytes());
-        return new ListedKey(key, etag, version, expiresAt, writtenAt, contentType, size, value, clock, historyBytes);
+        long fencingNumber = extended ? in.readVarint() : 0;
+        Bytes shared = value.isEmpty() ? Bytes.EMPTY : in.readBytes();
+        return new ListedKey(key, metadata.withFencingNumber(fencingNumber), value, shared, historyBytes);
     }
 }

@@ -89,7 +89,7 @@ public final class RpcCodec {
             .add(6, RpcResponse.StoredRow.class, ROW.optional())
             .add(7, RpcResponse.Failed.class, TEXT)
             .add(8, RpcResponse.CommandResult.class, COMMAND_STATUS, LONG, TEXT)
-            .add(9, RpcResponse.PolledChanges.class, WatchCodec.BATCH)
+            .add(9, RpcResponse.PolledChanges.class, WatchCodec.BATCH, always(false))
             .add(10, RpcResponse.BackupPart.class, BackupCodec.RESPONSE)
             .add(11, RpcResponse.Facts.class, NodeFactsCodec.FACTS)
             .add(12, RpcResponse.Clock.class, FIXED_LONG)
@@ -98,7 +98,8 @@ public final class RpcCodec {
             .add(15, RpcResponse.KeyPage.class, ListCodec.PAGE_WITH_FENCING_NUMBERS, always(true))
             .add(16, RpcResponse.Marked.class, ListCodec.MARK_ANSWER)
             .add(17, RpcResponse.Scrubbed.class, SCRUB_PROGRESS)
-            .add(18, RpcResponse.Activity.class, BYTES);
+            .add(18, RpcResponse.Activity.class, BYTES)
+            .add(19, RpcResponse.PolledChanges.class, WatchCodec.BATCH_WITH_FENCING_NUMBERS, always(true));
 
     private RpcCodec() {}
 

@@ -60,7 +60,8 @@ public sealed interface RpcResponse {
         }
     }
 
-    record PolledChanges(ChangeBatch changes) implements RpcResponse {}
+    /** Fencing numbers need cluster version 4. */
+    record PolledChanges(ChangeBatch changes, boolean withFencingNumbers) implements RpcResponse {}
 
     record BackupPart(BackupResponse response) implements RpcResponse {}
 

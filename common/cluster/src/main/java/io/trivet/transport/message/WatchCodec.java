@@ -3,21 +3,20 @@ package io.trivet.transport.message;
 import static io.trivet.transport.message.Formats.BALLOT;
 import static io.trivet.transport.message.Formats.BOOLEAN;
 import static io.trivet.transport.message.Formats.BYTES;
-import static io.trivet.transport.message.Formats.EXPIRY;
-import static io.trivet.transport.message.Formats.INT;
 import static io.trivet.transport.message.Formats.LONG;
+import static io.trivet.transport.message.Formats.METADATA;
 import static io.trivet.transport.message.Formats.PARTITION;
+import static io.trivet.transport.message.Formats.SHORT_METADATA;
 import static io.trivet.transport.message.Formats.STAMP;
-import static io.trivet.transport.message.Formats.TEXT;
 import static io.trivet.transport.message.Formats.always;
 import static io.trivet.transport.message.Formats.fields;
 import static io.trivet.transport.message.Formats.oneOf;
 
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.Change.Kind;
-import io.trivet.core.watch.Change.Metadata;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangeBatch.PartitionChanges;
 import io.trivet.core.watch.ChangePoll;
@@ -41,17 +40,20 @@ public final class WatchCodec {
     public static final Format<ChangePoll> FILTERED_POLL = poll(PREFIXES);
 
     private static final Format<Kind> KIND = oneOf(List.of(Kind.PUT, Kind.DELETE, Kind.EXPIRE));
-    private static final Format<Metadata> METADATA = fields(Metadata.class, STAMP, LONG, EXPIRY, LONG, TEXT, INT);
-    private static final Format<Change> CHANGE = fields(Change.class, BYTES, STAMP, KIND, METADATA, BYTES.optional());
-    private static final Format<PartitionChanges> CHANGES =
-            fields(PartitionChanges.class, PARTITION, POSITION, POSITION, BOOLEAN, CHANGE.list());
-
-    public static final Format<ChangeBatch> BATCH = fields(ChangeBatch.class, CHANGES.list(), PARTITION.list());
+    public static final Format<ChangeBatch> BATCH = batch(SHORT_METADATA);
+    static final Format<ChangeBatch> BATCH_WITH_FENCING_NUMBERS = batch(METADATA);
 
     private WatchCodec() {}
 
     private static Format<ChangePoll> poll(Format<PrefixSet> keys) {
         return fields(ChangePoll.class, POSITIONS, BOOLEAN, WAIT_MILLIS, PREFIXES.optional(), keys);
+    }
+
+    private static Format<ChangeBatch> batch(Format<KeyMetadata> metadata) {
+        Format<Change> change = fields(Change.class, BYTES, STAMP, KIND, metadata, BYTES.optional());
+        Format<PartitionChanges> changes =
+                fields(PartitionChanges.class, PARTITION, POSITION, POSITION, BOOLEAN, change.list());
+        return fields(ChangeBatch.class, changes.list(), PARTITION.list());
     }
 
     private static boolean isNormalized(List<Bytes> prefixes) {

@@ -27,7 +27,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ScrubProgress;
 import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.data.Decision;
-import io.trivet.core.data.KeyClock;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.StoredDecision;
@@ -105,21 +105,12 @@ final class ResponseFormatTest {
         fourth.add(FORMAT, "executed.observed-with-time", executed(observed));
         LanePage page = new LanePage(List.of(WITH_VALUE.withHistoryBytes(300)), false, List.of());
         fourth.add(FORMAT, "key-page-with-history", new RpcResponse.KeyPage(page, true));
+        fourth.add(FORMAT, "numbered-changes", changes(Change.Kind.PUT, 300));
         fourth.verify();
     }
 
     private static ListedKey withoutFencingNumber(ListedKey item) {
-        return new ListedKey(
-                item.key(),
-                item.etag(),
-                item.version(),
-                item.expiresAt(),
-                item.writtenAt(),
-                item.contentType(),
-                item.size(),
-                item.value(),
-                new KeyClock(0, item.shared()),
-                0);
+        return new ListedKey(item.key(), item.metadata().withFencingNumber(0), item.value(), item.shared(), 0);
     }
 
     private void addNodeResponses() {
@@ -162,15 +153,15 @@ final class ResponseFormatTest {
                         .toArray(BackupResponse.Status[]::new),
                 status -> new RpcResponse.BackupPart(
                         new BackupResponse(status, List.of(WITH_VALUE), List.of(OTHER_KEY), Map.of(KEY, INTENT))));
-        file.addEach(FORMAT, "changes", Change.Kind.values(), ResponseFormatTest::changes);
+        file.addEach(FORMAT, "changes", Change.Kind.values(), kind -> changes(kind, 0));
     }
 
-    private static RpcResponse changes(Change.Kind kind) {
-        Change.Metadata metadata = new Change.Metadata(OLDER_STAMP, 7, TIME + 1, TIME, "text/plain", 5);
+    private static RpcResponse changes(Change.Kind kind, long fencingNumber) {
+        KeyMetadata metadata = new KeyMetadata(OLDER_STAMP, 7, TIME + 1, TIME, "text/plain", 5, fencingNumber);
         Change change = new Change(KEY, STAMP, kind, metadata, Optional.of(VALUE.bytes()));
         ChangeBatch.PartitionChanges changes = new ChangeBatch.PartitionChanges(
                 5, new WatchPosition(OLDER_BALLOT, 8), new WatchPosition(BALLOT, 9), false, List.of(change));
-        return new RpcResponse.PolledChanges(new ChangeBatch(List.of(changes), List.of(6)));
+        return new RpcResponse.PolledChanges(new ChangeBatch(List.of(changes), List.of(6)), fencingNumber > 0);
     }
 
     private void addReplicaResponses() {

@@ -6,7 +6,7 @@ import io.trivet.core.backup.FencingFloor;
 import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.consensus.protocol.ScrubProgress;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyClock;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
@@ -101,7 +101,8 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcResponse.Marked(new SnapshotMark.Answer(random.nextBoolean(), natural())),
                 () -> new RpcResponse.StoredRow(optional(this::row)),
                 () -> new RpcResponse.CommandResult(oneOf(statuses()), natural(), text()),
-                () -> new RpcResponse.PolledChanges(changes()),
+                () -> new RpcResponse.PolledChanges(changes(0), false),
+                () -> new RpcResponse.PolledChanges(changes(number()), true),
                 () -> new RpcResponse.BackupPart(backupResponse()),
                 () -> new RpcResponse.LinkPage(pullPage()),
                 () -> new RpcResponse.Failed(text()));
@@ -185,13 +186,13 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 random.nextBoolean() ? PrefixSet.ALL : new PrefixSet(listOf(3, this::bytes)));
     }
 
-    private ChangeBatch changes() {
-        return new ChangeBatch(listOf(3, this::partitionChanges), listOf(4, this::partition));
+    private ChangeBatch changes(long fencingNumber) {
+        return new ChangeBatch(listOf(3, () -> partitionChanges(fencingNumber)), listOf(4, this::partition));
     }
 
-    private ChangeBatch.PartitionChanges partitionChanges() {
+    private ChangeBatch.PartitionChanges partitionChanges(long fencingNumber) {
         return new ChangeBatch.PartitionChanges(
-                partition(), position(), position(), random.nextBoolean(), listOf(3, this::change));
+                partition(), position(), position(), random.nextBoolean(), listOf(3, () -> change(fencingNumber)));
     }
 
     private WatchPosition position() {
@@ -199,10 +200,9 @@ public final class MessageBatchSamples extends ProtocolSamples {
         return new WatchPosition(stamp.ballot(), stamp.step());
     }
 
-    private Change change() {
+    private Change change(long fencingNumber) {
         Change.Kind kind = Change.Kind.values()[random.nextInt(3)];
-        Change.Metadata metadata = new Change.Metadata(stamp(), number(), number(), number(), text(), natural());
-        return new Change(bytes(), stamp(), kind, metadata, optional(this::bytes));
+        return new Change(bytes(), stamp(), kind, metadata(fencingNumber), optional(this::bytes));
     }
 
     private AdminCommand command() {
@@ -236,8 +236,11 @@ public final class MessageBatchSamples extends ProtocolSamples {
 
     private ListedKey listedKey() {
         Optional<Bytes> value = optional(this::bytes);
-        KeyClock clock = value.isPresent() ? new KeyClock(0, bytes()) : KeyClock.NONE;
-        return new ListedKey(bytes(), stamp(), number(), number(), number(), text(), natural(), value, clock, 0);
+        return new ListedKey(bytes(), metadata(0), value, value.isPresent() ? bytes() : Bytes.EMPTY, 0);
+    }
+
+    private KeyMetadata metadata(long fencingNumber) {
+        return new KeyMetadata(stamp(), number(), number(), number(), text(), natural(), fencingNumber);
     }
 
     public ClusterMap map() {

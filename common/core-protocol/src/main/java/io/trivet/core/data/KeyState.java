@@ -55,23 +55,17 @@ public record KeyState(
 
     /** Replaces the bytes of a value, and keeps its media type. A tombstone stays as it is. */
     public KeyState withValueBytes(Bytes bytes) {
-        return content instanceof Content.Value value
-                ? new KeyState(
-                        new Content.Value(bytes, value.mediaType()),
-                        etag,
-                        version,
-                        expiresAt,
-                        writtenAt,
-                        clock,
-                        recent,
-                        transactions,
-                        history)
-                : this;
+        Content other = isPresent() ? new Content.Value(bytes, content.mediaType()) : content;
+        return new KeyState(other, etag, version, expiresAt, writtenAt, clock, recent, transactions, history);
     }
 
     /** Returns the state as a reader sees it, which also lacks intent, decisions and history. */
     public KeyState withoutRecentOperations() {
         return new KeyState(content, etag, version, expiresAt, writtenAt, clock, RecentOperations.NONE);
+    }
+
+    public KeyState withClock(KeyClock other) {
+        return new KeyState(content, etag, version, expiresAt, writtenAt, other, recent, transactions, history);
     }
 
     public KeyState withRecentOperations(RecentOperations operations) {
@@ -157,6 +151,15 @@ public record KeyState(
         /** Returns the size of the value in bytes, or 0 for a tombstone. */
         default int length() {
             return this instanceof Value value ? value.bytes().length() : 0;
+        }
+
+        /** Is empty for a tombstone. */
+        default String mediaType() {
+            return "";
+        }
+
+        default Optional<Bytes> value() {
+            return this instanceof Value value ? Optional.of(value.bytes()) : Optional.empty();
         }
 
         default boolean isValue() {

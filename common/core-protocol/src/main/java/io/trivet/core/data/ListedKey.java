@@ -5,29 +5,17 @@ import java.util.Optional;
 /**
  * One key or folder of a listing. Deleted keys are listed only on request.
  *
- * @param size the size of the value in bytes
  * @param value empty unless the request included values
- * @param clock has shared bytes only together with the value
+ * @param shared see {@link KeyClock#shared}; empty unless the request included values
  * @param historyBytes the size of the stored history, or 0 unless the request included deleted keys
  */
-public record ListedKey(
-        Bytes key,
-        RowStamp etag,
-        long version,
-        long expiresAt,
-        long writtenAt,
-        String contentType,
-        int size,
-        Optional<Bytes> value,
-        KeyClock clock,
-        int historyBytes) {
+public record ListedKey(Bytes key, KeyMetadata metadata, Optional<Bytes> value, Bytes shared, int historyBytes) {
     public static ListedKey folder(Bytes name) {
-        return new ListedKey(name, RowStamp.NONE, 0, KeyState.NEVER, 0, "", 0, Optional.empty(), KeyClock.NONE, 0);
+        return new ListedKey(name, KeyMetadata.NONE, Optional.empty(), Bytes.EMPTY, 0);
     }
 
     public static ListedKey deleted(Bytes key, KeyState state) {
-        return new ListedKey(
-                key, state.etag(), 0, KeyState.NEVER, state.writtenAt(), "", 0, Optional.empty(), KeyClock.NONE, 0);
+        return new ListedKey(key, KeyMetadata.of(state), Optional.empty(), Bytes.EMPTY, 0);
     }
 
     /** Returns empty for a tombstone. */
@@ -38,43 +26,46 @@ public record ListedKey(
 
     /** Lists a key that is present. Without {@code withValue}, the state may lack the bytes of its value. */
     public static ListedKey of(Bytes key, KeyState state, int size, boolean withValue) {
-        KeyState.Content.Value content = (KeyState.Content.Value) state.content();
-        return new ListedKey(
-                key,
-                state.etag(),
-                state.version(),
-                state.expiresAt(),
-                state.writtenAt(),
-                content.mediaType(),
-                size,
-                withValue ? Optional.of(content.bytes()) : Optional.empty(),
-                withValue ? state.clock() : KeyClock.of(state.fencingNumber()),
-                0);
+        Optional<Bytes> value = withValue ? state.content().value() : Optional.empty();
+        Bytes shared = withValue ? state.clock().shared() : Bytes.EMPTY;
+        return new ListedKey(key, KeyMetadata.of(state, size), value, shared, 0);
     }
 
     public ListedKey withHistoryBytes(int bytes) {
-        return new ListedKey(key, etag, version, expiresAt, writtenAt, contentType, size, value, clock, bytes);
+        return new ListedKey(key, metadata, value, shared, bytes);
     }
 
-    public Bytes shared() {
-        return clock.shared();
+    public RowStamp etag() {
+        return metadata.etag();
     }
 
-    /** Returns 0 in a backup, and in a list of one worker's stored keys. */
-    public long fencingNumber() {
-        return clock.fencingNumber();
+    public long version() {
+        return metadata.version();
+    }
+
+    public long expiresAt() {
+        return metadata.expiresAt();
+    }
+
+    public int size() {
+        return metadata.size();
+    }
+
+    /** Throws unless the request included values. */
+    public KeyState.Content.Value content() {
+        return new KeyState.Content.Value(value.orElseThrow(), metadata.contentType());
     }
 
     /** Returns the size of the key, the value and the shared bytes. */
     public int bytes() {
-        return key.length() + shared().length() + (value().isPresent() ? size : 0);
+        return key.length() + shared.length() + (value.isPresent() ? size() : 0);
     }
 
     public boolean isFolder() {
-        return version == 0 && !isDeleted();
+        return !metadata.isPresent() && !isDeleted();
     }
 
     public boolean isDeleted() {
-        return version == 0 && !etag.equals(RowStamp.NONE);
+        return !metadata.isPresent() && !etag().equals(RowStamp.NONE);
     }
 }

@@ -7,7 +7,6 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.OperationId;
-import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowCodec;
 import io.trivet.core.lock.LockCodec;
@@ -47,15 +46,9 @@ public record HistoryEntry(Kind kind, Author author, Optional<OperationId> trans
 
     public static HistoryEntry of(Kind kind, Author author, Optional<OperationId> transaction, KeyState state) {
         int size = state.content().length();
-        KeyState plain = new KeyState(
-                state.content(),
-                state.etag(),
-                state.version(),
-                state.expiresAt(),
-                state.writtenAt(),
-                KeyClock.of(state.fencingNumber()),
-                RecentOperations.NONE);
-        boolean keepsValue = size <= MAX_VALUE_BYTES && !mediaTypeOf(state).equals(LockCodec.MEDIA_TYPE);
+        KeyState plain = state.withoutRecentOperations().withClock(KeyClock.of(state.fencingNumber()));
+        boolean keepsValue =
+                size <= MAX_VALUE_BYTES && !state.content().mediaType().equals(LockCodec.MEDIA_TYPE);
         return new HistoryEntry(
                 kind, author, transaction, size, keepsValue ? plain : plain.withValueBytes(Bytes.EMPTY));
     }
@@ -78,12 +71,8 @@ public record HistoryEntry(Kind kind, Author author, Optional<OperationId> trans
 
     /** Whether this is a lock, or a key that a Consul session holds. Consul's fields are part of the media type. */
     public static boolean isLock(KeyState state) {
-        String type = mediaTypeOf(state);
+        String type = state.content().mediaType();
         return type.equals(LockCodec.MEDIA_TYPE) || HELD_IN_CONSUL.matcher(type).matches();
-    }
-
-    private static String mediaTypeOf(KeyState state) {
-        return state.content() instanceof KeyState.Content.Value value ? value.mediaType() : "";
     }
 
     HistoryEntry withState(KeyState other) {
@@ -97,7 +86,7 @@ public record HistoryEntry(Kind kind, Author author, Optional<OperationId> trans
     int maxBytes() {
         return FIXED_BYTES
                 + state.content().length()
-                + mediaTypeOf(state).length()
+                + state.content().mediaType().length()
                 + MAX_BYTES_PER_CHAR * author.user().length();
     }
 

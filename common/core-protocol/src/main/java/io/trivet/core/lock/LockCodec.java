@@ -53,11 +53,7 @@ public final class LockCodec {
 
     /** Returns the bytes that {@link #decode} would have to read. */
     public static int bytesToDecode(KeyState.Content content) {
-        return content instanceof KeyState.Content.Value value
-                        && value.length() <= MAX_BYTES
-                        && value.mediaType().equals(MEDIA_TYPE)
-                ? value.length()
-                : 0;
+        return content.length() <= MAX_BYTES && content.mediaType().equals(MEDIA_TYPE) ? content.length() : 0;
     }
 
     public static KeyState.Content encode(LockState lock) {

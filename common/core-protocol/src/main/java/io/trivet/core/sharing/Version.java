@@ -22,8 +22,7 @@ public record Version(SiteId site, long count, long writtenAt, long expiresAt, K
         if (item.shared().isEmpty()) {
             return List.of();
         }
-        KeyState.Content.Value shown = new KeyState.Content.Value(item.value().orElseThrow(), item.contentType());
-        return SiteCodec.decodeStored(item.shared()).shownFirst(shown, item.expiresAt());
+        return SiteCodec.decodeStored(item.shared()).shownFirst(item.content(), item.expiresAt());
     }
 
     boolean isSameWrite(Version other) {

@@ -1,7 +1,7 @@
 package io.trivet.core.watch;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyState;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param value present if values were requested and this one is small enough
  */
-public record Change(Bytes key, RowStamp stamp, Kind kind, Metadata metadata, Optional<Bytes> value) {
+public record Change(Bytes key, RowStamp stamp, Kind kind, KeyMetadata metadata, Optional<Bytes> value) {
     public enum Kind {
         PUT,
         DELETE,
@@ -22,30 +22,11 @@ public record Change(Bytes key, RowStamp stamp, Kind kind, Metadata metadata, Op
     }
 
     /**
-     * Everything about the key except its value.
-     *
-     * @param contentType empty if the key was deleted or has expired
-     * @param size the length of the value in bytes, even if the value is omitted
-     */
-    public record Metadata(RowStamp etag, long version, long expiresAt, long writtenAt, String contentType, int size) {}
-
-    /**
      * @param maxValueBytes larger values are omitted
      */
     public static Change of(Bytes key, Row row, int maxValueBytes) {
-        KeyState state = row.state();
-        Optional<KeyState.Content.Value> content =
-                state.content() instanceof KeyState.Content.Value value ? Optional.of(value) : Optional.empty();
-        Metadata metadata = new Metadata(
-                state.etag(),
-                state.version(),
-                state.expiresAt(),
-                state.writtenAt(),
-                content.map(KeyState.Content.Value::mediaType).orElse(""),
-                content.map(value -> value.bytes().length()).orElse(0));
-        Optional<Bytes> value =
-                content.map(KeyState.Content.Value::bytes).filter(bytes -> bytes.length() <= maxValueBytes);
-        return new Change(key, row.stamp(), kind(row), metadata, value);
+        Optional<Bytes> value = row.state().content().value().filter(bytes -> bytes.length() <= maxValueBytes);
+        return new Change(key, row.stamp(), kind(row), KeyMetadata.of(row.state()), value);
     }
 
     private static Kind kind(Row row) {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyClock;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowStamp;
@@ -24,17 +24,8 @@ final class LaneKeyListingTest {
     private static final long NOW = 1_000;
 
     private static ListedKey item(String key, String value, long expiresAt) {
-        return new ListedKey(
-                Bytes.utf8(key),
-                RowStamp.NONE,
-                1,
-                expiresAt,
-                0,
-                "text/plain",
-                value.length(),
-                Optional.of(Bytes.utf8(value)),
-                KeyClock.NONE,
-                0);
+        KeyMetadata metadata = new KeyMetadata(RowStamp.NONE, 1, expiresAt, 0, "text/plain", value.length(), 0);
+        return new ListedKey(Bytes.utf8(key), metadata, Optional.of(Bytes.utf8(value)), Bytes.EMPTY, 0);
     }
 
     private static ListedKey item(String key, String value) {

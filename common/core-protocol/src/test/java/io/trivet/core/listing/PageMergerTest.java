@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyClock;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
@@ -29,8 +29,8 @@ final class PageMergerTest {
 
     private static ListedKey item(String key) {
         Optional<Bytes> value = Optional.of(Bytes.utf8("ten bytes."));
-        return new ListedKey(
-                Bytes.utf8(key), RowStamp.NONE, 1, KeyState.NEVER, 0, "text/plain", 10, value, KeyClock.NONE, 0);
+        KeyMetadata metadata = new KeyMetadata(RowStamp.NONE, 1, KeyState.NEVER, 0, "text/plain", 10, 0);
+        return new ListedKey(Bytes.utf8(key), metadata, value, Bytes.EMPTY, 0);
     }
 
     private static KeyListing.Page page(Query query, LanePage... pages) {

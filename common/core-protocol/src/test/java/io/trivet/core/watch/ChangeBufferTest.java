@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.watch.Change.Metadata;
 import io.trivet.core.watch.ChangeBuffer.Lookup;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +25,7 @@ class ChangeBufferTest {
     private static Change change(String key, Ballot ballot, long step) {
         RowStamp stamp = new RowStamp(ballot, step);
         return new Change(
-                Bytes.utf8(key), stamp, Change.Kind.PUT, new Metadata(stamp, 1, 0, 0, "", 0), Optional.empty());
+                Bytes.utf8(key), stamp, Change.Kind.PUT, new KeyMetadata(stamp, 1, 0, 0, "", 0, 1), Optional.empty());
     }
 
     private static WatchPosition at(long sequence) {

@@ -3,6 +3,7 @@ package io.trivet.core.watch;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
@@ -60,7 +61,7 @@ final class FakeWatchFeedClient implements WatchFeedClient {
     void change(int partition, String key) {
         Bytes value = Bytes.utf8(key.toUpperCase(Locale.ROOT));
         RowStamp stamp = new RowStamp(ballot, ++sequence);
-        Change.Metadata metadata = new Change.Metadata(stamp, 1, 0, 0, "", value.length());
+        KeyMetadata metadata = new KeyMetadata(stamp, 1, 0, 0, "", value.length(), 1);
         Change change = new Change(Bytes.utf8(key), stamp, Change.Kind.PUT, metadata, Optional.of(value));
         changes.add(new RecordedChange(partition, sequence, change));
         respond();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.watch.ChangeBatch.PartitionChanges;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ class WatchSessionTest {
     private static PartitionChanges changes(WatchPosition from, WatchPosition to, String... keys) {
         List<Change> changes = new ArrayList<>();
         for (String key : keys) {
-            Change.Metadata metadata = new Change.Metadata(RowStamp.NONE, 1, 0, 0, "", 0);
+            KeyMetadata metadata = new KeyMetadata(RowStamp.NONE, 1, 0, 0, "", 0, 1);
             changes.add(new Change(
                     Bytes.utf8(key), new RowStamp(to.ballot(), 1), Change.Kind.PUT, metadata, Optional.empty()));
         }

@@ -141,7 +141,7 @@ final class BackupStream implements ApiResponse.StreamedBody, BackupSink {
         int expectedBytes = values.stream()
                 .mapToInt(item -> ENTRY_BYTES
                         + item.key().length()
-                        + item.contentType().length()
+                        + item.metadata().contentType().length()
                         + item.size()
                         + item.shared().length())
                 .sum();
@@ -149,8 +149,7 @@ final class BackupStream implements ApiResponse.StreamedBody, BackupSink {
         for (ListedKey item : values) {
             List<Version> versions = Version.allOf(item);
             appendShort(frame, item.key().array()).appendLong(item.version());
-            appendValue(
-                    frame, item.expiresAt(), item.contentType(), item.value().orElseThrow(), !versions.isEmpty());
+            appendValue(frame, item.expiresAt(), item.content(), !versions.isEmpty());
             if (!versions.isEmpty()) {
                 appendVersions(frame, versions);
             }
@@ -167,23 +166,18 @@ final class BackupStream implements ApiResponse.StreamedBody, BackupSink {
                     .appendLong(version.count())
                     .appendLong(version.writtenAt());
             if (i > 0) {
-                appendValue(
-                        frame,
-                        version.expiresAt(),
-                        version.value().mediaType(),
-                        version.value().bytes(),
-                        false);
+                appendValue(frame, version.expiresAt(), version.value(), false);
             }
         }
     }
 
-    private static void appendValue(Buffer frame, long expiresAt, String type, Bytes value, boolean hasVersions) {
-        byte[] typeBytes = type.getBytes(StandardCharsets.UTF_8);
+    private static void appendValue(Buffer frame, long expiresAt, KeyState.Content.Value value, boolean hasVersions) {
+        byte[] typeBytes = value.mediaType().getBytes(StandardCharsets.UTF_8);
         frame.appendLong(expiresAt == KeyState.NEVER ? 0 : expiresAt)
                 .appendUnsignedShort(typeBytes.length | (hasVersions ? HAS_VERSIONS : 0))
                 .appendBytes(typeBytes)
                 .appendInt(value.length())
-                .appendBytes(value.array());
+                .appendBytes(value.bytes().array());
     }
 
     private static Buffer appendShort(Buffer frame, byte[] bytes) {

@@ -69,7 +69,7 @@ final class BatchResults {
                             + " bytes. Read this key in another request.");
         }
 
-        JsonObject result = ResultJson.ofRead(stored.state(), stored.content()).put("replica", stored.replica());
+        JsonObject result = ResultJson.ofRead(stored.state()).put("replica", stored.replica());
         stored.id().ifPresent(id -> result.put("operation", id.toString()));
         byte[] encoded = encode(key, result);
         ticket.reserve(encoded.length);

@@ -1,13 +1,8 @@
 package io.trivet.http.endpoint;
 
-import io.trivet.core.data.KeyState;
 import io.trivet.core.watch.Change;
-import io.trivet.core.watch.Change.Kind;
-import io.trivet.core.watch.Change.Metadata;
 import io.trivet.core.watch.WatchEvent;
-import io.trivet.http.server.EntityTags;
 import io.trivet.http.service.ResultJson;
-import io.trivet.http.service.ValueJson;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -84,32 +79,13 @@ final class EventEncoder {
     }
 
     private static Buffer encodeChange(Change change) {
-        return Buffer.buffer(event("", name(change.kind()), json(change)));
+        JsonObject json =
+                ResultJson.putKey(JsonObject.of("key", change.key().text()), change.metadata(), change.value());
+        return Buffer.buffer(event("", change.kind().name().toLowerCase(Locale.ROOT), json));
     }
 
     /** Encoded JSON has no line breaks, so one data line is enough. */
     private static String event(String id, String name, JsonObject data) {
         return (id.isEmpty() ? "" : "id: " + id + "\n") + "event: " + name + "\ndata: " + data.encode() + "\n\n";
-    }
-
-    private static String name(Kind kind) {
-        return kind.name().toLowerCase(Locale.ROOT);
-    }
-
-    private static JsonObject json(Change change) {
-        Metadata metadata = change.metadata();
-        JsonObject json = new JsonObject().put("key", change.key().text());
-        if (change.kind() == Kind.PUT) {
-            json.put("version", metadata.version())
-                    .put("etag", EntityTags.format(metadata.etag()))
-                    .put("size", metadata.size())
-                    .put("type", metadata.contentType());
-        }
-        json.put("modified_at", ResultJson.instant(metadata.writtenAt()));
-        if (metadata.expiresAt() != KeyState.NEVER) {
-            json.put("expires_at", ResultJson.instant(metadata.expiresAt()));
-        }
-        change.value().ifPresent(value -> json.put("value", ValueJson.tagged(value)));
-        return json;
     }
 }

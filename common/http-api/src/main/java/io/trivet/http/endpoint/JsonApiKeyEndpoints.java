@@ -1,6 +1,7 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.WriteReply;
@@ -21,6 +22,7 @@ import io.trivet.http.service.KeyValueService.WriteOptions;
 import io.trivet.http.service.ListParameters;
 import io.trivet.http.service.ReadResponse;
 import io.trivet.http.service.RequestFieldParser;
+import io.trivet.http.service.ResultJson;
 import io.trivet.http.service.ValueJson;
 import io.trivet.http.service.WriteReceipt;
 import io.vertx.core.Future;
@@ -59,13 +61,8 @@ public final class JsonApiKeyEndpoints {
     private Future<ApiResponse> get(Bytes key, ApiRequest request) {
         return service.read(key, request).map(stored -> {
             String type = stored.content().mediaType();
-            JsonObject metadata = new JsonObject()
-                    .put("type", type)
-                    .put("version", stored.state().version())
-                    .put("clock", stored.clock())
-                    .put("etag", EntityTags.format(stored.state().etag()))
-                    .put("source", stored.replica());
-            stored.expiry().ifPresent(instant -> metadata.put("expires_at", instant));
+            JsonObject metadata = JsonObject.of("type", type, "clock", stored.clock(), "source", stored.replica());
+            ResultJson.putKey(metadata, KeyMetadata.of(stored.state()), Optional.empty());
             return stored.addHeaders(valueResponse(200, key, stored.content().bytes(), type, metadata));
         });
     }

@@ -4,14 +4,12 @@ import static io.trivet.http.server.ProblemException.malformedParameter;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
-import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.sharing.SharedKeyRules;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
-import io.trivet.http.server.EntityTags;
 import io.trivet.http.server.QueryParameters;
 import io.trivet.http.service.AcksAllWaiter;
 import io.trivet.http.service.ApiHeaders;
@@ -21,7 +19,6 @@ import io.trivet.http.service.ListParameters;
 import io.trivet.http.service.PreconditionParser;
 import io.trivet.http.service.RequestFieldParser;
 import io.trivet.http.service.ResultJson;
-import io.trivet.http.service.ValueJson;
 import io.trivet.http.service.WriteReceipt;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -190,7 +187,7 @@ public final class KeyEndpoints {
             } else if (item.isDeleted()) {
                 deleted.add(item.key().text());
             } else {
-                keys.add(toJson(item, withValues, SharedKeyRules.conflicts(item.shared(), service.wallClock())));
+                keys.add(toJson(item, withValues));
             }
         }
         JsonObject json = new JsonObject().put("keys", keys);
@@ -204,25 +201,11 @@ public final class KeyEndpoints {
         return ApiResponse.json(200, folders.isEmpty() ? json : json.put("folders", folders));
     }
 
-    private static JsonObject toJson(ListedKey item, boolean withValue, long conflicts) {
-        JsonObject json = new JsonObject()
-                .put("key", item.key().text())
-                .put("version", item.version())
-                .put("etag", EntityTags.format(item.etag()))
-                .put("size", item.size())
-                .put("type", item.contentType())
-                .put("modified_at", ResultJson.instant(item.writtenAt()));
-        if (item.expiresAt() != KeyState.NEVER) {
-            json.put("expires_at", ResultJson.instant(item.expiresAt()));
-        }
-        if (item.fencingNumber() > 0) {
-            json.put("fencing_number", item.fencingNumber());
-        }
-        if (conflicts > 0) {
-            json.put("conflicts", conflicts);
-        }
-        item.value().filter(any -> withValue).ifPresent(value -> json.put("value", ValueJson.tagged(value)));
-        return json;
+    private JsonObject toJson(ListedKey item, boolean withValue) {
+        JsonObject json = JsonObject.of("key", item.key().text());
+        ResultJson.putKey(json, item.metadata(), withValue ? item.value() : Optional.empty());
+        long conflicts = SharedKeyRules.conflicts(item.shared(), service.wallClock());
+        return conflicts > 0 ? json.put("conflicts", conflicts) : json;
     }
 
     public static Bytes key(ApiRequest request) {

@@ -99,7 +99,7 @@ public final class HistoryEndpoints {
             ApiRequest request, KeySpan span, long time, HistoryDeadline deadline) {
         ListParameters parameters = ListParameters.of(request.query(), LISTED_KEYS, LISTED_KEYS);
         // A version can have a later time than its row, if another leader's clock is ahead.
-        Predicate<ListedKey> changed = item -> item.writtenAt() + VersionList.MAX_SKEW_MILLIS > time;
+        Predicate<ListedKey> changed = item -> item.metadata().writtenAt() + VersionList.MAX_SKEW_MILLIS > time;
         return service.list(request.caller(), span, parameters, deadline.millisLeft())
                 .map(page -> {
                     boolean large = page.items().stream()

@@ -1,6 +1,7 @@
 package io.trivet.http.history;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.history.HistoryEntry;
@@ -47,17 +48,11 @@ final class HistoryJson {
     private static JsonObject ofVersion(HistoryEntry entry, boolean isTouch) {
         JsonObject json = withUser(entry)
                 .put("change", isTouch ? "touch" : entry.kind().name().toLowerCase(Locale.ROOT))
-                .put("time", ResultJson.instant(entry.time()))
-                .put("fencing_number", entry.state().fencingNumber());
+                .put("time", ResultJson.instant(entry.time()));
         transactionOf(entry).ifPresent(transaction -> json.put("transaction", transaction));
-        if (entry.state().content() instanceof KeyState.Content.Value value) {
-            json.mergeIn(ResultJson.ofRead(entry.state(), value)).put("size", entry.size());
-            json.remove(ResultJson.STATUS);
-        }
-        if (entry.lacksValue()) {
-            json.remove("value");
-        }
-        return json;
+        Optional<Bytes> value =
+                entry.lacksValue() ? Optional.empty() : entry.state().content().value();
+        return ResultJson.putKey(json, KeyMetadata.of(entry.state(), entry.size()), value);
     }
 
     static JsonObject ofStep(Bytes key, KeyUndo undo, long now) {

@@ -3,7 +3,6 @@ package io.trivet.http.lock;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
-import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.lock.LockCodec;
@@ -118,9 +117,7 @@ public final class LockEndpoints {
                     JsonArray locks = new JsonArray();
                     long now = service.wallClock();
                     for (ListedKey item : found.items()) {
-                        item.value()
-                                .flatMap(bytes ->
-                                        LockCodec.decode(new KeyState.Content.Value(bytes, item.contentType())))
+                        LockCodec.decode(item.content())
                                 .map(lock -> lock.at(now))
                                 .filter(lock -> !lock.holders().isEmpty()
                                         || !lock.queue(now).isEmpty())

@@ -13,6 +13,7 @@ public final class ApiHeaders {
     public static final CharSequence REPLICA = HttpHeaders.createOptimized("Trivet-Replica");
     public static final CharSequence REPLICAS = HttpHeaders.createOptimized("Trivet-Replicas");
     public static final CharSequence CONSISTENCY = HttpHeaders.createOptimized("Trivet-Consistency");
+    public static final CharSequence MODIFIED_AT = HttpHeaders.createOptimized("Trivet-Modified-At");
     public static final CharSequence EXPIRES_AT = HttpHeaders.createOptimized("Trivet-Expires-At");
     public static final CharSequence NODE = HttpHeaders.createOptimized("Trivet-Node");
     public static final CharSequence SEEN = HttpHeaders.createOptimized("Trivet-Seen");

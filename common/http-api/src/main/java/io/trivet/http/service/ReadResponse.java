@@ -12,7 +12,6 @@ import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
-import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -83,22 +82,14 @@ public record ReadResponse(
         id.ifPresent(operation -> response.withHeader(ApiHeaders.OPERATION, operation.toString()));
         response.withHeader(ApiHeaders.VERSION, Long.toString(state.version()))
                 .withHeader(ApiHeaders.FENCING_NUMBER, Long.toString(state.fencingNumber()))
+                .withHeader(ApiHeaders.MODIFIED_AT, ResultJson.instant(state.writtenAt()))
                 .withHeader(ApiHeaders.REPLICA, replica)
                 .withHeader(ApiHeaders.CONSISTENCY, consistency.text());
         VersionsJson.addHeaders(response, state);
-        expiry().ifPresent(instant -> response.withHeader(ApiHeaders.EXPIRES_AT, instant));
+        if (state.expiresAt() != KeyState.NEVER) {
+            response.withHeader(ApiHeaders.EXPIRES_AT, ResultJson.instant(state.expiresAt()));
+        }
         return response;
-    }
-
-    /** Returns the expiry time in ISO 8601 format, if the key has one. */
-    public Optional<String> expiry() {
-        return expiryOf(state);
-    }
-
-    static Optional<String> expiryOf(KeyState state) {
-        return state.expiresAt() == KeyState.NEVER
-                ? Optional.empty()
-                : Optional.of(Instant.ofEpochMilli(state.expiresAt()).toString());
     }
 
     public JsonObject clock() {

@@ -1,13 +1,16 @@
 package io.trivet.http.service;
 
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.WriteReply;
 import io.trivet.http.server.EntityTags;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.Optional;
 
-/** Encodes the fields that several kinds of results have in common, such as those of batches and transactions. */
+/** Encodes the fields that several kinds of responses have in common, such as the metadata of a key. */
 public final class ResultJson {
     public static final String STATUS = "status";
 
@@ -39,15 +42,29 @@ public final class ResultJson {
                 : result.put("etag", EntityTags.format(reply.etag())).put("version", reply.version());
     }
 
-    public static JsonObject ofRead(KeyState state, KeyState.Content.Value content) {
-        JsonObject result = new JsonObject()
-                .put(STATUS, 200)
-                .put("etag", EntityTags.format(state.etag()))
-                .put("version", state.version())
-                .put("fencing_number", state.fencingNumber())
-                .put("type", content.mediaType())
-                .put("value", ValueJson.tagged(content.bytes()));
-        ReadResponse.expiryOf(state).ifPresent(instant -> result.put("expires_at", instant));
-        return result;
+    public static JsonObject ofRead(KeyState state) {
+        Optional<Bytes> value = state.content().value();
+        return putKey(new JsonObject().put(STATUS, 200), KeyMetadata.of(state), value);
+    }
+
+    /** Adds the fields that a key has in every response. An absent key has only its time and its fencing number. */
+    public static JsonObject putKey(JsonObject json, KeyMetadata metadata, Optional<Bytes> value) {
+        if (metadata.isPresent()) {
+            json.put("version", metadata.version())
+                    .put("etag", EntityTags.format(metadata.etag()))
+                    .put("size", metadata.size())
+                    .put("type", metadata.contentType());
+        }
+        putTimes(json, metadata.writtenAt(), metadata.expiresAt());
+        if (metadata.fencingNumber() > 0) {
+            json.put("fencing_number", metadata.fencingNumber());
+        }
+        value.ifPresent(bytes -> json.put("value", ValueJson.tagged(bytes)));
+        return json;
+    }
+
+    static JsonObject putTimes(JsonObject json, long writtenAt, long expiresAt) {
+        json.put("modified_at", instant(writtenAt));
+        return expiresAt == KeyState.NEVER ? json : json.put("expires_at", instant(expiresAt));
     }
 }

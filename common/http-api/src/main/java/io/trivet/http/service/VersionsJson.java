@@ -3,10 +3,10 @@ package io.trivet.http.service;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.sharing.SharedKeyRules;
 import io.trivet.core.sharing.SharedRow;
+import io.trivet.core.sharing.Version;
 import io.trivet.http.server.ApiResponse;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.time.Instant;
 import java.util.Optional;
 
 /** Shows the vector clock and the versions of a key. A key that is not shared has one version, of the site "local". */
@@ -43,39 +43,22 @@ public final class VersionsJson {
 
     /** The key must have a value. The latest version comes first. */
     static JsonArray toJson(KeyState state) {
+        Optional<SharedRow> shared = SharedKeyRules.storedRow(state);
+        if (shared.isEmpty()) {
+            JsonObject json = JsonObject.of("site", LOCAL_SITE, "count", state.fencingNumber());
+            return JsonArray.of(putVersion(json, state.writtenAt(), state.expiresAt(), state.content()));
+        }
         JsonArray versions = new JsonArray();
-        SharedKeyRules.storedRow(state)
-                .ifPresentOrElse(
-                        row -> row.versions()
-                                .forEach(version -> versions.add(
-                                        0,
-                                        toJson(
-                                                version.site().toString(),
-                                                version.count(),
-                                                version.writtenAt(),
-                                                version.expiresAt(),
-                                                version.value()))),
-                        () -> versions.add(toJson(
-                                LOCAL_SITE,
-                                state.fencingNumber(),
-                                state.writtenAt(),
-                                state.expiresAt(),
-                                (KeyState.Content.Value) state.content())));
+        for (Version version : shared.get().versions()) {
+            JsonObject json = JsonObject.of("site", version.site().toString(), "count", version.count());
+            versions.add(0, putVersion(json, version.writtenAt(), version.expiresAt(), version.value()));
+        }
         return versions;
     }
 
-    private static JsonObject toJson(
-            String site, long count, long writtenAt, long expiresAt, KeyState.Content.Value value) {
-        JsonObject json = JsonObject.of(
-                "site",
-                site,
-                "count",
-                count,
-                "modified_at",
-                Instant.ofEpochMilli(writtenAt).toString());
-        if (expiresAt != KeyState.NEVER) {
-            json.put("expires_at", Instant.ofEpochMilli(expiresAt).toString());
-        }
-        return json.put("type", value.mediaType()).put("value", ValueJson.tagged(value.bytes()));
+    private static JsonObject putVersion(JsonObject json, long writtenAt, long expiresAt, KeyState.Content content) {
+        return ResultJson.putTimes(json, writtenAt, expiresAt)
+                .put("type", content.mediaType())
+                .put("value", ValueJson.tagged(content.value().orElseThrow()));
     }
 }

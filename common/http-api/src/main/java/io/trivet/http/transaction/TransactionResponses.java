@@ -1,7 +1,6 @@
 package io.trivet.http.transaction;
 
 import io.trivet.core.data.Condition;
-import io.trivet.core.data.KeyState;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Precondition.Match;
@@ -84,9 +83,7 @@ public final class TransactionResponses {
             return new JsonObject();
         }
         Row row = decided.reads().get(get.key());
-        return row != null && row.state().content() instanceof KeyState.Content.Value value
-                ? ResultJson.ofRead(row.state(), value)
-                : absent();
+        return row != null && row.state().isPresent() ? ResultJson.ofRead(row.state()) : absent();
     }
 
     private static JsonObject ofWrite(Item write, Decided decided) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.ChangeBatch.PartitionChanges;
@@ -148,7 +149,7 @@ class EventStreamTest {
 
     /** The value takes 6,000 bytes in JSON. */
     private static Change largeChange(int number) {
-        Change.Metadata metadata = new Change.Metadata(RowStamp.NONE, 1, 0, 0, "text/plain", 1_000);
+        KeyMetadata metadata = new KeyMetadata(RowStamp.NONE, 1, 0, 0, "text/plain", 1_000, 1);
         Optional<Bytes> value = Optional.of(Bytes.of(new byte[1_000]));
         return new Change(Bytes.utf8("k" + number), RowStamp.NONE, Change.Kind.PUT, metadata, value);
     }
