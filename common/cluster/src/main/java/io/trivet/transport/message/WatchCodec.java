@@ -3,23 +3,22 @@ package io.trivet.transport.message;
 import static io.trivet.core.format.Formats.BALLOT;
 import static io.trivet.core.format.Formats.BOOLEAN;
 import static io.trivet.core.format.Formats.BYTES;
-import static io.trivet.core.format.Formats.EXPIRY;
-import static io.trivet.core.format.Formats.INT;
 import static io.trivet.core.format.Formats.LONG;
+import static io.trivet.core.format.Formats.METADATA;
 import static io.trivet.core.format.Formats.PARTITION;
+import static io.trivet.core.format.Formats.SHORT_METADATA;
 import static io.trivet.core.format.Formats.STAMP;
-import static io.trivet.core.format.Formats.TEXT;
 import static io.trivet.core.format.Formats.always;
 import static io.trivet.core.format.Formats.fields;
 import static io.trivet.core.format.Formats.oneOf;
 
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.format.Format;
 import io.trivet.core.format.Formats;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.Change.Kind;
-import io.trivet.core.watch.Change.Metadata;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangeBatch.PartitionChanges;
 import io.trivet.core.watch.ChangePoll;
@@ -43,17 +42,20 @@ public final class WatchCodec {
     public static final Format<ChangePoll> FILTERED_POLL = poll(PREFIXES);
 
     private static final Format<Kind> KIND = oneOf(List.of(Kind.PUT, Kind.DELETE, Kind.EXPIRE));
-    private static final Format<Metadata> METADATA = fields(Metadata.class, STAMP, LONG, EXPIRY, LONG, TEXT, INT);
-    private static final Format<Change> CHANGE = fields(Change.class, BYTES, STAMP, KIND, METADATA, BYTES.optional());
-    private static final Format<PartitionChanges> CHANGES =
-            fields(PartitionChanges.class, PARTITION, POSITION, POSITION, BOOLEAN, CHANGE.list());
-
-    public static final Format<ChangeBatch> BATCH = fields(ChangeBatch.class, CHANGES.list(), PARTITION.list());
+    public static final Format<ChangeBatch> BATCH = batch(SHORT_METADATA);
+    static final Format<ChangeBatch> BATCH_WITH_FENCING_NUMBERS = batch(METADATA);
 
     private WatchCodec() {}
 
     private static Format<ChangePoll> poll(Format<PrefixSet> keys) {
         return fields(ChangePoll.class, POSITIONS, BOOLEAN, WAIT_MILLIS, PREFIXES.optional(), keys);
+    }
+
+    private static Format<ChangeBatch> batch(Format<KeyMetadata> metadata) {
+        Format<Change> change = fields(Change.class, BYTES, STAMP, KIND, metadata, BYTES.optional());
+        Format<PartitionChanges> changes =
+                fields(PartitionChanges.class, PARTITION, POSITION, POSITION, BOOLEAN, change.list());
+        return fields(ChangeBatch.class, changes.list(), PARTITION.list());
     }
 
     private static boolean isNormalized(List<Bytes> prefixes) {
