@@ -1,15 +1,21 @@
 package io.trivet.core.history;
 
+import static io.trivet.core.format.Formats.BYTES;
+import static io.trivet.core.format.Formats.LONG;
+import static io.trivet.core.format.Formats.fields;
+import static io.trivet.core.format.Formats.upTo;
+
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
+import io.trivet.core.format.Format;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * All history rules of the cluster. Their prefixes do not overlap. Each partition has a copy in its purge watermark.
+ * All history rules of the cluster. Their prefixes do not overlap. Each partition has a copy in its metadata.
  *
  * @param version grows with each change, so that a late message cannot bring older rules back (H3)
  */
@@ -19,15 +25,19 @@ public record HistoryRules(long version, List<HistoryRule> all) {
     /** Each write compares its key with all rules. */
     public static final int MAX_RULES = 64;
 
+    private static final Format<HistoryRule> RULE =
+            fields(HistoryRule.class, BYTES, upTo(HistoryRule.MAX_VERSIONS), LONG, LONG, LONG);
+    private static final Format<HistoryRules> FORMAT = fields(HistoryRules.class, LONG, RULE.list());
+
     /** Decodes the rules of one leader only when they have changed, because every write needs them. */
     public static final class Cache {
         private Bytes encoded = Bytes.EMPTY;
         private HistoryRules decoded = NONE;
 
-        public HistoryRules of(PurgeWatermark watermark) {
-            if (!watermark.historyRules().equals(encoded)) {
-                decoded = decode(watermark.historyRules());
-                encoded = watermark.historyRules();
+        public HistoryRules of(PartitionMetadata metadata) {
+            if (!metadata.historyRules().equals(encoded)) {
+                decoded = decode(metadata.historyRules());
+                encoded = metadata.historyRules();
             }
             return decoded;
         }
@@ -59,37 +69,20 @@ public record HistoryRules(long version, List<HistoryRule> all) {
         return rules;
     }
 
-    public PurgeWatermark installIn(PurgeWatermark watermark) {
-        return version > decode(watermark.historyRules()).version ? watermark.withHistoryRules(encode()) : watermark;
+    public PartitionMetadata installIn(PartitionMetadata metadata) {
+        return version > decode(metadata.historyRules()).version ? metadata.withHistoryRules(encode()) : metadata;
     }
 
     public Bytes encode() {
         ByteWriter out = new ByteWriter();
-        out.writeVarint(version);
-        out.writeList(all, (to, rule) -> {
-            to.writeBytes(rule.prefix());
-            to.writeVarint(rule.versions());
-            to.writeVarint(rule.ageMillis());
-            to.writeVarint(rule.since());
-            to.writeVarint(rule.enforcedAgeMillis());
-        });
+        FORMAT.write(out, this);
         return Bytes.of(out.toByteArray());
     }
 
     public static HistoryRules decode(Bytes bytes) {
         ByteReader in = new ByteReader(bytes.array());
-        HistoryRules rules =
-                bytes.isEmpty() ? NONE : new HistoryRules(in.readVarint(), in.readList(1, HistoryRules::readRule));
+        HistoryRules rules = bytes.isEmpty() ? NONE : FORMAT.read(in);
         in.requireEnd();
         return rules;
-    }
-
-    private static HistoryRule readRule(ByteReader in) {
-        return new HistoryRule(
-                in.readBytes(),
-                in.readVarint(HistoryRule.MAX_VERSIONS),
-                in.readVarint(),
-                in.readVarint(),
-                in.readVarint());
     }
 }

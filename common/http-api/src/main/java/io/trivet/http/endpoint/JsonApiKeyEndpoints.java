@@ -1,6 +1,7 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.WriteReply;
@@ -21,6 +22,7 @@ import io.trivet.http.service.KeyValueService.WriteOptions;
 import io.trivet.http.service.ListParameters;
 import io.trivet.http.service.ReadResponse;
 import io.trivet.http.service.RequestFieldParser;
+import io.trivet.http.service.ResultJson;
 import io.trivet.http.service.ValueJson;
 import io.trivet.http.service.WriteReceipt;
 import io.vertx.core.Future;
@@ -34,19 +36,9 @@ import java.util.Optional;
  * Serves {@code /kv} and {@code /keys} of the JSON API, which wraps values and their metadata in JSON. The ETag is a
  * JSON field and not a header, because the metadata can change while the value stays the same.
  */
-public final class JsonApiKeyEndpoints {
+public record JsonApiKeyEndpoints(KeyValueService service, AcksAllWaiter replication, JsonParserThread parser) {
     /** Limits the wait for the extra information in the response to a PUT. */
     private static final long METADATA_TIMEOUT_MILLIS = 500;
-
-    private final KeyValueService service;
-    private final AcksAllWaiter replication;
-    private final JsonParserThread parser;
-
-    public JsonApiKeyEndpoints(KeyValueService service, AcksAllWaiter replication, JsonParserThread parser) {
-        this.service = service;
-        this.replication = replication;
-        this.parser = parser;
-    }
 
     public Future<ApiResponse> getByPath(ApiRequest request) {
         return get(RequestFieldParser.keyFromPath(request.pathVariable()), request);
@@ -59,13 +51,8 @@ public final class JsonApiKeyEndpoints {
     private Future<ApiResponse> get(Bytes key, ApiRequest request) {
         return service.read(key, request).map(stored -> {
             String type = stored.content().mediaType();
-            JsonObject metadata = new JsonObject()
-                    .put("type", type)
-                    .put("version", stored.state().version())
-                    .put("clock", stored.clock())
-                    .put("etag", EntityTags.format(stored.state().etag()))
-                    .put("source", stored.replica());
-            stored.expiry().ifPresent(instant -> metadata.put("expires_at", instant));
+            JsonObject metadata = JsonObject.of("type", type, "clock", stored.clock(), "source", stored.replica());
+            ResultJson.putKey(metadata, KeyMetadata.of(stored.state()), Optional.empty());
             return stored.addHeaders(valueResponse(200, key, stored.content().bytes(), type, metadata));
         });
     }

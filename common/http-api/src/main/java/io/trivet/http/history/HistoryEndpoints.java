@@ -6,7 +6,7 @@ import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation;
-import io.trivet.core.data.PurgeWatermark;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.history.HistoryRule;
 import io.trivet.core.history.VersionList;
@@ -34,20 +34,12 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Reads and erases the history of a key, and plans an undo. The client then sends the plan's reverts. */
-public final class HistoryEndpoints {
+public record HistoryEndpoints(KeyValueService service, HistoryRuleEndpoints rules) {
     private static final int LISTED_KEYS = 1_000;
     private static final int PLANNED_KEYS = 250;
 
     /** The read of a history brings the present value too, so large values make a page slow. */
     private static final int PLANNED_LARGE_KEYS = 16;
-
-    private final KeyValueService service;
-    private final HistoryRuleEndpoints rules;
-
-    public HistoryEndpoints(KeyValueService service, HistoryRuleEndpoints rules) {
-        this.service = service;
-        this.rules = rules;
-    }
 
     public Future<ApiResponse> show(ApiRequest request) {
         Bytes key = RequestFieldParser.keyFromPath(request.pathVariable());
@@ -99,7 +91,7 @@ public final class HistoryEndpoints {
             ApiRequest request, KeySpan span, long time, HistoryDeadline deadline) {
         ListParameters parameters = ListParameters.of(request.query(), LISTED_KEYS, LISTED_KEYS);
         // A version can have a later time than its row, if another leader's clock is ahead.
-        Predicate<ListedKey> changed = item -> item.writtenAt() + VersionList.MAX_SKEW_MILLIS > time;
+        Predicate<ListedKey> changed = item -> item.metadata().writtenAt() + VersionList.MAX_SKEW_MILLIS > time;
         return service.list(request.caller(), span, parameters, deadline.millisLeft())
                 .map(page -> {
                     boolean large = page.items().stream()
@@ -153,7 +145,7 @@ public final class HistoryEndpoints {
 
     private Future<VersionList> read(ApiRequest request, Bytes key, HistoryRule rule, HistoryDeadline deadline) {
         return service.readWithHistory(request.caller(), key, deadline.millisLeft())
-                .map(row -> row.map(Row::state).orElseGet(PurgeWatermark.NONE::absentKeyState))
+                .map(row -> row.map(Row::state).orElseGet(PartitionMetadata.NONE::absentKeyState))
                 .map(state -> VersionList.of(state, rule, service.wallClock()).readable(service.wallClock()));
     }
 

@@ -2,7 +2,7 @@ package io.trivet.http.history;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.backup.BackupSettings;
-import io.trivet.core.backup.WatermarkUpdate;
+import io.trivet.core.backup.PartitionMetadataUpdate;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.history.HistoryRule;
@@ -27,18 +27,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Shows and changes the prefixes whose keys keep a history. */
-public final class HistoryRuleEndpoints {
+public record HistoryRuleEndpoints(Backend backend, Scheduler scheduler) {
     private static final long MAX_AGE_MILLIS = Duration.ofDays(365).toMillis();
     private static final long MIN_AGE_MILLIS = 60_000;
     private static final long TIMEOUT_MILLIS = 30_000;
-
-    private final Backend backend;
-    private final Scheduler scheduler;
-
-    public HistoryRuleEndpoints(Backend backend, Scheduler scheduler) {
-        this.backend = backend;
-        this.scheduler = scheduler;
-    }
 
     public Future<ApiResponse> list(ApiRequest request) {
         return read(new HistoryRuleStore(backend.operations()::submit))
@@ -97,7 +89,8 @@ public final class HistoryRuleEndpoints {
         HistoryRuleStore store = storeUntil(deadline);
         int partitions =
                 ClusterLookup.requireMap(backend.cluster()).partitions().size();
-        WatermarkUpdate update = new WatermarkUpdate(backend.backups(), scheduler, BackupSettings.DEFAULTS, partitions);
+        PartitionMetadataUpdate update =
+                new PartitionMetadataUpdate(backend.backups(), scheduler, BackupSettings.DEFAULTS, partitions);
         return read(store).compose(stored -> {
             Bytes other =
                     stored.rules().overlapping(prefix).map(HistoryRule::prefix).orElse(prefix);

@@ -5,7 +5,7 @@ import io.trivet.core.backup.BackupRequest;
 import io.trivet.core.backup.BackupSettings;
 import io.trivet.core.backup.BackupSink;
 import io.trivet.core.backup.BackupTransport;
-import io.trivet.core.backup.WatermarkUpdate;
+import io.trivet.core.backup.PartitionMetadataUpdate;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation;
@@ -66,7 +66,7 @@ final class SimBackup implements BackupSink {
     }
 
     void raiseFencingFloor(long floor) {
-        new WatermarkUpdate(leaders, time, settings, map.partitions().size())
+        new PartitionMetadataUpdate(leaders, time, settings, map.partitions().size())
                 .run(new BackupRequest.Step.RaiseFencingFloor(floor), settings.patienceMillis())
                 .onSuccess(raised -> cluster.fencing().onFloorRaised(floor));
     }
