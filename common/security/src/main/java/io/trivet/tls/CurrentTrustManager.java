@@ -9,13 +9,13 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Verifies each handshake against the newest authorities. Netty also calls it when a session is resumed. */
-class CurrentTrustManager extends X509ExtendedTrustManager implements ResumableX509ExtendedTrustManager {
+public class CurrentTrustManager extends X509ExtendedTrustManager implements ResumableX509ExtendedTrustManager {
     /** A resumed session has no key exchange to name. Java passes this value in every TLS 1.3 handshake. */
     private static final String ANY_AUTH_TYPE = "UNKNOWN";
 
     private final Supplier<X509ExtendedTrustManager> current;
 
-    CurrentTrustManager(Supplier<X509ExtendedTrustManager> current) {
+    protected CurrentTrustManager(Supplier<X509ExtendedTrustManager> current) {
         this.current = current;
     }
 
