@@ -5,16 +5,13 @@ import static io.trivet.doctor.CheckResult.Status.WARNING;
 import static io.trivet.doctor.CheckResult.count;
 import static io.trivet.doctor.CheckResult.list;
 
-import io.trivet.api.ClusterVerdict;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionHealth;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.doctor.CheckResult.Finding;
 import io.trivet.http.backend.NodeStatus;
-import io.trivet.http.endpoint.ClusterEndpoints;
 import io.trivet.transport.message.NodeFacts.Postgres;
-import io.vertx.core.json.JsonArray;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -96,13 +93,10 @@ record ReplicaChecks(Examination found) {
     }
 
     private Optional<Finding> underReplicated(PartitionHealth health) {
-        long unavailable = health.unavailable().count();
-        JsonArray nodes = ClusterEndpoints.toJsonArray(found.nodes(), Optional.of(health.map()));
-        ClusterVerdict verdict =
-                ClusterEndpoints.judge(health.map(), health.underReplicated().count(), unavailable, nodes);
-        // The unavailable partitions have their own finding.
-        long partitions = verdict.underReplicated() - unavailable;
-        if (partitions <= 0) {
+        long partitions = health.underReplicated()
+                .filter(partition -> !health.isUnavailable(partition))
+                .count();
+        if (partitions == 0) {
             return Optional.empty();
         }
         String down = downWorkers(health);

@@ -80,7 +80,11 @@ public final class ClusterEndpoints {
      * @param nodes must be the array that the response has. A second look at the nodes might contradict the verdict.
      */
     public static JsonObject verdict(ClusterMap map, RebalanceProgress progress, JsonArray nodes) {
-        ClusterVerdict verdict = judge(map, progress.underReplicated(), progress.unavailable(), nodes);
+        ClusterVerdict verdict = ClusterVerdict.of(Map.of(
+                "partitions", map.partitions().size(),
+                "replicas", map.replicationFactor(),
+                "progress", Map.of("under_replicated", progress.underReplicated(), "unavailable", progress.unavailable()),
+                "nodes", nodes.getList()));
         List<JsonObject> findings = verdict.findings().stream()
                 .map(finding -> JsonObject.of("node", finding.node(), "kind", finding.kind())
                         .put("needs_operator", finding.needsOperator())
@@ -89,14 +93,6 @@ public final class ClusterEndpoints {
                 .toList();
         return JsonObject.of(
                 "health", verdict.health(), "under_replicated", verdict.underReplicated(), "findings", findings);
-    }
-
-    public static ClusterVerdict judge(ClusterMap map, long underReplicated, long unavailable, JsonArray nodes) {
-        return ClusterVerdict.of(Map.of(
-                "partitions", map.partitions().size(),
-                "replicas", map.replicationFactor(),
-                "progress", Map.of("under_replicated", underReplicated, "unavailable", unavailable),
-                "nodes", nodes.getList()));
     }
 
     /** Returns the part of the verdict that concerns one node. It needs no cluster map. */
