@@ -85,7 +85,7 @@ final class SimulateCommandIT {
                 "--minutes x",
                 "--seeds 1 --minutes 1",
                 "--mutant nonsense",
-                "--nodes --sites",
+                "--healing --sites",
                 "--threads 0"
             })
     void rejectsInvalidOptions(String arguments) {

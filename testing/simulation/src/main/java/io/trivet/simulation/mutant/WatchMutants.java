@@ -2,6 +2,8 @@ package io.trivet.simulation.mutant;
 
 import static io.trivet.simulation.mutant.SourcePatch.in;
 
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Row;
 import java.util.List;
 
 /** Bugs that make watchers see a change too early, too late, or never. */
@@ -10,10 +12,9 @@ final class WatchMutants {
             Mutant.of(
                     "a change is reported before it is chosen",
                     100,
-                    in("WatchFeedForwarder").insertAfter("extends SimulationListener {", """
+                    in("LaneEvents").insertAfter("implements ConsensusListener {", """
                             @Override
                             public void onProposed(int partition, Bytes key, Row row, String reason) {
-                                super.onProposed(partition, key, row, reason);
                                 watchFeed.onChosen(partition, key, row);
                             }""")),
             Mutant.of(
