@@ -35,7 +35,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Serves {@code POST /v1/batch}. Each operation is atomic and gets its own result. */
-public final class BatchEndpoint implements Endpoint {
+public record BatchEndpoint(KeyValueService service, JsonParserThread parser, HomeAdvice homes) implements Endpoint {
     /** Maps headers to the JSON fields that replace them in a batch. Ignoring these headers would be unsafe. */
     private static final Map<CharSequence, String> PER_OPERATION_HEADERS = Map.of(
             ApiHeaders.IDEMPOTENCY_KEY,
@@ -47,17 +47,7 @@ public final class BatchEndpoint implements Endpoint {
             HttpHeaders.IF_NONE_MATCH,
             "if_none_match");
 
-    private final KeyValueService service;
-    private final JsonParserThread parser;
 
-    private final HomeAdvice homes;
-
-    public BatchEndpoint(KeyValueService service, JsonParserThread parser, HomeAdvice homes) {
-        this.homes = homes;
-
-        this.parser = parser;
-        this.service = service;
-    }
 
     @Override
     public Future<ApiResponse> serve(ApiRequest request) {

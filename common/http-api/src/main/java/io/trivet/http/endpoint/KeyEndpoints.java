@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Reads, writes and lists keys at {@code /v1/kv}, where values are raw bytes. */
-public final class KeyEndpoints {
+public record KeyEndpoints(KeyValueService service, AcksAllWaiter replication) {
     private static final int MAX_LIST_KEYS = 1_000;
     private static final String INCREMENT = "increment";
     private static final String TOUCH = "touch";
@@ -38,13 +38,6 @@ public final class KeyEndpoints {
     private static final Set<String> INCREMENT_PARAMETERS = Set.of(INCREMENT, "ttl", "min", "max", "acks", "timeout");
     private static final Set<String> SHORT_INCREMENT_PARAMETERS = Set.of("by", "ttl", "min", "max", "acks", "timeout");
 
-    private final KeyValueService service;
-    private final AcksAllWaiter replication;
-
-    public KeyEndpoints(KeyValueService service, AcksAllWaiter replication) {
-        this.service = service;
-        this.replication = replication;
-    }
 
     public Future<ApiResponse> get(ApiRequest request) {
         Precondition condition = PreconditionParser.of(request);

@@ -32,30 +32,17 @@ import java.util.function.Supplier;
  * Adds long polling to the read of a key or a lock. With {@code ?wait=30s}, the response is held back until the key
  * changes or the time is up.
  */
-public final class LongPollEndpoint implements Endpoint {
-
-    private final Endpoint read;
-    private final Function<ApiRequest, Bytes> keyOf;
-    private final KeyValueService service;
-    private final WatchService watchService;
-    private final Scheduler scheduler;
-
-    /**
-     * @param read performs a normal read
-     */
-    public LongPollEndpoint(
+public record LongPollEndpoint(
             Endpoint read,
             Function<ApiRequest, Bytes> keyOf,
             KeyValueService service,
             WatchService watchService,
-            Scheduler scheduler) {
-        this.service = service;
-        this.keyOf = keyOf;
-        this.read = read;
-        this.watchService = watchService;
-        this.scheduler = scheduler;
-    }
+            Scheduler scheduler) implements Endpoint {
 
+
+    /**
+     * @param read performs a normal read
+     */
     @Override
     public Future<ApiResponse> serve(ApiRequest request) {
         return request.query().get(WAIT).isPresent() ? await(request) : read.serve(request);
