@@ -78,16 +78,15 @@ public record PartitionMetadata(
     }
 
     public KeyState toState(long wallClockMillis) {
-        return new KeyState(
+        KeyState state = new KeyState(
                 new KeyState.Content.Value(sites, ""),
                 highestStamp,
                 fencingFloor + 1,
                 KeyState.NEVER,
                 wallClockMillis,
                 KeyClock.of(fencingNumber),
-                RecentOperations.droppedUpTo(newestId),
-                IntentAndDecisions.NONE,
-                new StoredHistory(historyRules, KeyState.NEVER));
+                RecentOperations.droppedUpTo(newestId));
+        return state.withHistory(new StoredHistory(historyRules, KeyState.NEVER));
     }
 
     public KeyState absentKeyState() {

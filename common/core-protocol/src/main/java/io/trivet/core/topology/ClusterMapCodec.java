@@ -33,7 +33,7 @@ public final class ClusterMapCodec {
     public static final Format<WorkerSet> WORKERS =
             Formats.of(ClusterMapCodec::writeWorkerSet, ClusterMapCodec::readWorkerSet);
     public static final Format<PartitionConfig> CONFIG =
-            Formats.of(3, ClusterMapCodec::writeConfig, ClusterMapCodec::readConfig);
+            Formats.of(4, ClusterMapCodec::writeConfig, ClusterMapCodec::readConfig);
 
     private static final Format<Long> NON_NEGATIVE = LONG.requiring(value -> value >= 0, "number out of range");
     private static final Format<WorkerInfo.State> STATE =
