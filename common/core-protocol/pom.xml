@@ -18,6 +18,12 @@
   </properties>
 
   <dependencies>
+    <!-- Only for KeyHash, with which the clients find a key's partition too. -->
+    <dependency>
+      <groupId>io.trivet</groupId>
+      <artifactId>trivet-api</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- Only for its futures. -->
     <dependency>
       <groupId>io.vertx</groupId>

@@ -39,11 +39,11 @@ import java.util.stream.Collectors;
 final class DeterminismRules {
 
     private final String root;
-    private final String core;
+    private final String[] core;
 
     DeterminismRules(String root) {
         this.root = root;
-        this.core = root + ".core..";
+        this.core = new String[] {root + ".core..", root + ".api.impl"};
     }
 
     List<ArchRule> all() {

@@ -1,7 +1,7 @@
 package io.trivet.consul;
 
+import io.trivet.api.impl.KeyHash;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyHash;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.QueryParameters;

@@ -1,7 +1,7 @@
 package io.trivet.worker.store;
 
+import io.trivet.api.impl.KeyHash;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowCodec;
 import io.trivet.core.data.RowStamp;

@@ -1,5 +1,6 @@
 package io.trivet.core.data;
 
+import io.trivet.api.impl.KeyHash;
 import java.nio.charset.StandardCharsets;
 
 /**

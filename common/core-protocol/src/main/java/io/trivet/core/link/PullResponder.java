@@ -1,9 +1,9 @@
 package io.trivet.core.link;
 
+import io.trivet.api.impl.KeyHash;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyHash;
 import io.trivet.core.sharing.SiteId;
 import io.vertx.core.Future;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.trivet.core.listing;
 
+import io.trivet.api.impl.KeyHash;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
-import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.listing.SnapshotMark.Answer;

@@ -1,6 +1,6 @@
 package io.trivet.core.planning;
 
-import io.trivet.core.data.KeyHash;
+import io.trivet.api.impl.KeyHash;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.IntPredicate;

@@ -1,8 +1,8 @@
 package io.trivet.core.sharing;
 
+import io.trivet.api.impl.KeyHash;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.PartitionMetadata;
 import java.util.ArrayList;
 import java.util.Collections;

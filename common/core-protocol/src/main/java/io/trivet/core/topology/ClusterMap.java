@@ -1,6 +1,6 @@
 package io.trivet.core.topology;
 
-import io.trivet.core.data.KeyHash;
+import io.trivet.api.impl.KeyHash;
 import io.trivet.core.upgrade.Release;
 import java.util.Comparator;
 import java.util.HashSet;

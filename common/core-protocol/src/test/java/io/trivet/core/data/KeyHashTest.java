@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.api.impl.KeyHash;
 import java.math.BigInteger;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

@@ -11,6 +11,7 @@ import static io.trivet.fixture.FixedValues.TOMBSTONE;
 import static io.trivet.fixture.FixedValues.reply;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.trivet.api.impl.KeyHash;
 import io.trivet.core.history.HistoryEntry;
 import io.trivet.core.history.HistoryRule;
 import io.trivet.core.history.HistoryRules;

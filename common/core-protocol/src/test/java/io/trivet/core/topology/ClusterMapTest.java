@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.core.data.KeyHash;
+import io.trivet.api.impl.KeyHash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

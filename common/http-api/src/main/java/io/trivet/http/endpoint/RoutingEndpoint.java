@@ -1,7 +1,7 @@
 package io.trivet.http.endpoint;
 
+import io.trivet.api.impl.KeyHash;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyHash;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.NodeHealth;
 import io.trivet.http.backend.ClusterInfo;

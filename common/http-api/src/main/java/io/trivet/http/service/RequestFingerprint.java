@@ -1,9 +1,9 @@
 package io.trivet.http.service;
 
+import io.trivet.api.impl.KeyHash;
 import io.trivet.auth.User;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Condition;
-import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Precondition.Match;

@@ -1,9 +1,9 @@
 package io.trivet.simulation.run;
 
+import io.trivet.api.impl.KeyHash;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyHash;
 import io.trivet.core.data.RowDigest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.watch.Change;

@@ -1,9 +1,11 @@
 package io.trivet.client.impl.call;
 
+import io.trivet.api.impl.KeyHash;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -59,7 +61,7 @@ public final class NodeDirectory {
      */
     public RemoteNode choose(String key, Collection<RemoteNode> avoid) {
         RemoteNode leader =
-                key == null || leaders.length == 0 ? null : leaders[PartitionHash.partition(key, leaders.length)];
+                key == null || leaders.length == 0 ? null : leaders[partitionOf(key)];
         if (leader != null && leader.isReady() && !avoid.contains(leader)) {
             return leader;
         }
@@ -99,7 +101,7 @@ public final class NodeDirectory {
         if (leader == null) {
             refreshAt = Math.min(refreshAt, refreshedAt + RETRY_MILLIS);
         } else if (leaders.length > 0) {
-            leaders[PartitionHash.partition(key, leaders.length)] = leader;
+            leaders[partitionOf(key)] = leader;
         }
     }
 
@@ -163,5 +165,9 @@ public final class NodeDirectory {
         return known != null && known.url().equals(address.url()) && known.canBe(id)
                 ? known
                 : new RemoteNode(client, address, id);
+    }
+
+    private int partitionOf(String key) {
+        return KeyHash.partition(key.getBytes(StandardCharsets.UTF_8), leaders.length);
     }
 }

@@ -1,7 +1,7 @@
 package io.trivet.core.consensus.cache;
 
+import io.trivet.api.impl.KeyHash;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyHash;
 import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
 import java.util.ArrayDeque;

@@ -22,6 +22,7 @@ import io.trivet.api.TransactionResult;
 import io.trivet.api.TrivetException;
 import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
+import io.trivet.api.impl.KeyHash;
 import io.trivet.client.Batch;
 import io.trivet.client.Lease;
 import io.trivet.client.Transaction;
@@ -35,6 +36,7 @@ import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -259,7 +261,7 @@ class ClientOperationsIT {
         for (String key = "k"; key.length() < 80; key += key.length() % 9 == 0 ? 'é' : (char) ('!' + key.length())) {
             assertEquals(
                     client.admin().mapping(key).await().getInteger("partition"),
-                    PartitionHash.partition(key, partitions),
+                    KeyHash.partition(key.getBytes(StandardCharsets.UTF_8), partitions),
                     key);
         }
     }

@@ -1,11 +1,11 @@
-package io.trivet.core.data;
+package io.trivet.api.impl;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * Hashes keys with XXH64 and maps them to partitions.
+ * Hashes keys with XXH64 and maps them to partitions. A client does that like the server, to call a key's leader.
  *
  * <p>The location of every stored key depends on these functions, so their results must never change. They therefore
  * use no library, and tests pin them to published vectors.
@@ -87,7 +87,7 @@ public final class KeyHash {
     }
 
     /** The XXH64 step for eight trailing bytes. The result depends on the order of the calls. */
-    static long add(long hash, long value) {
+    public static long add(long hash, long value) {
         return Long.rotateLeft(hash ^ round(0, value), 27) * PRIME_1 + PRIME_4;
     }
 
@@ -99,7 +99,7 @@ public final class KeyHash {
         return (hash ^ round(0, lane)) * PRIME_1 + PRIME_4;
     }
 
-    static long avalanche(long mixed) {
+    public static long avalanche(long mixed) {
         long hash = (mixed ^ mixed >>> 33) * PRIME_2;
         hash = (hash ^ hash >>> 29) * PRIME_3;
         return hash ^ hash >>> 32;
