@@ -1,5 +1,6 @@
 package io.trivet.simulation.mutant;
 
+import io.trivet.simulation.run.LogCapture;
 import io.trivet.simulation.run.RunCounters;
 import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.RunResult;
@@ -14,6 +15,7 @@ final class PatchedClassLoader extends ClassLoader {
     private static final Set<String> SHARED = Set.of(
             Simulator.class.getName(),
             RunOptions.class.getName(),
+            LogCapture.class.getName(),
             RunResult.class.getName(),
             RunCounters.class.getName());
 

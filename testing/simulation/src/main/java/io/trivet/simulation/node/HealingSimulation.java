@@ -49,16 +49,25 @@ public final class HealingSimulation {
         this.kind = seed % SEEDS_PER_LONG_OUTAGE == 0 ? Kind.LONG_OUTAGE : drawn;
         RunProfile profile =
                 RunProfile.ofHealing(random, options.operations() / (kind == Kind.SINGLE_FAULTS ? SINGLE_FAULTS : 1));
-        RunOptions drawnOptions = options.withRandomWorkloads(random);
+        RunOptions drawnOptions = drawWorkloads(options);
         this.cluster = new NodeCluster(new VirtualTime(), random.fork(), profile, drawnOptions);
         this.workloads = new Workloads(cluster, random.fork(), drawnOptions);
         this.nemesis = new NodeNemesis(cluster, random.fork());
     }
 
+    /** Every second run has transactions. Watches, backups and histories join at random. */
+    private RunOptions drawWorkloads(RunOptions given) {
+        boolean transactions = random.oneIn(2);
+        boolean undo = transactions && random.oneIn(2);
+        boolean watched = random.oneIn(3);
+        boolean backedUp = random.oneIn(3);
+        return new RunOptions(
+                given.operations(), watched, backedUp, transactions, undo, false, false, true, given.traced(), given.digested());
+    }
+
     public static RunResult run(long seed, RunOptions options) {
         HealingSimulation simulation = new HealingSimulation(seed, options);
-        NodeCluster cluster = simulation.cluster;
-        return NodeLog.during(cluster, () -> cluster.run(seed, simulation.kind.name(), options, simulation::run));
+        return simulation.cluster.run(seed, simulation.kind.name(), options, simulation::run);
     }
 
     private Optional<String> run() {

@@ -5,9 +5,11 @@ import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.fixture.VirtualTime;
+import io.trivet.simulation.run.LogCapture;
 import io.trivet.simulation.run.RunCounters;
 import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.RunProfile;
+import io.trivet.simulation.run.RunResult;
 import io.trivet.simulation.run.RunTrace;
 import io.trivet.simulation.run.SeededRandom;
 import io.trivet.simulation.workload.TestedCluster;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Holds the real nodes of one run. */
@@ -36,6 +39,11 @@ final class NodeCluster extends TestedCluster {
         this.random = random;
         this.bus = new SimBus(this, random.fork());
         this.settings = new NodeSettings(profile, random);
+    }
+
+    @Override
+    public RunResult run(long seed, String kind, RunOptions options, Supplier<Optional<String>> steps) {
+        return LogCapture.during(() -> super.run(seed, kind, options, steps), new NodeLog(this)::add);
     }
 
     void start() {

@@ -44,8 +44,7 @@ public final class Simulation {
 
     public static RunResult run(long seed, RunOptions options) {
         Simulation simulation = new Simulation(seed, options);
-        NodeCluster cluster = simulation.cluster;
-        return NodeLog.during(cluster, () -> cluster.run(seed, cluster.profile().kind().name(), options, simulation::run));
+        return simulation.cluster.run(seed, simulation.profile.kind().name(), options, simulation::run);
     }
 
     private Optional<String> run() {

@@ -34,14 +34,6 @@ public record RunOptions(
         return new RunOptions(operations, watched, true, transactions, undo, sites, upgrades, healing, traced, digested);
     }
 
-    /** Every second run has transactions. Backups, histories and watches join in any combination. */
-    public RunOptions withRandomWorkloads(SeededRandom random) {
-        boolean transacts = random.oneIn(2);
-        boolean keepsVersions = transacts && random.oneIn(2);
-        return new RunOptions(
-                operations, random.oneIn(3), random.oneIn(3), transacts, keepsVersions, sites, upgrades, healing, traced, digested);
-    }
-
     public RunOptions withSites() {
         return new RunOptions(
                 operations, watched, backedUp, transactions, undo, true, upgrades, healing, traced, digested);
