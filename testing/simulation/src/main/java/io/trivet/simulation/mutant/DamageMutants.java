@@ -33,6 +33,7 @@ final class DamageMutants {
                     in("ExpirySweep").remove(".compose(available -> compareAllReplicas(tombstone))")),
             Mutant.of(
                     "D2: a lost purge counts as damage",
+                    Scenario.LOST_PURGE,
                     in("RowVote").remove("&& newest().filter(metadata::covers).isEmpty()")),
             Mutant.of(
                     "D3: one row outvotes one absence",

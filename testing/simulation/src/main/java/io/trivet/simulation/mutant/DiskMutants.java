@@ -21,6 +21,7 @@ final class DiskMutants {
                     in("KeyBatch").remove("&& rejected.reason() != Reason.DISK_FULL")),
             Mutant.of(
                     "full disks: a gateway refuses while an attempt is open",
+                    Scenario.OPEN_ATTEMPT_ON_FULL_DISKS,
                     in("OperationDriver")
                             .replace(
                                     "giveUp(Reason.DISK_FULL)",

@@ -21,7 +21,7 @@ final class ExactlyOnceMutants {
                             .insertBefore("!operation.id().isAbove(", "mayBeDuplicate &&")),
             Mutant.of(
                     "F5: a decline is returned before its batch is chosen",
-                    4_000,
+                    Scenario.DECLINE_IN_UNCHOSEN_BATCH,
                     in("KeyBatch")
                             .insertAfter("class KeyBatch {", "KeyContext context;")
                             .insertAfter("this.finished = context.finished();", "this.context = context;")
@@ -72,6 +72,7 @@ final class ExactlyOnceMutants {
                                             + " reply.counter(), state.fencingNumber()))")),
             Mutant.of(
                     "R1: a new row does not inherit the purge watermark",
+                    Scenario.RETRY_AFTER_PURGE,
                     in("WriteBatchApplier")
                             .insertAfter("idempotency.appendTo(", "stepBefore == 0 ? RecentOperations.NONE :")),
             Mutant.of(

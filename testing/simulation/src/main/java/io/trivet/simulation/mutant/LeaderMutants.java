@@ -78,10 +78,11 @@ final class LeaderMutants {
                     in("ReadConfirmation").remove("|| leadership.isPaused()")),
             Mutant.of(
                     "R15: a ballot renewal ignores leaders in between",
+                    Scenario.PACKED_ROW,
                     in("BallotRenewal").remove("&& own && proposer.isQuorum(uninterrupted)")),
             Mutant.of(
                     "a joining leader keeps its cache after wiping",
-                    4_000,
+                    Scenario.WIPED_LEADER,
                     in("BallotRenewal").remove("!wiped &&")),
             Mutant.of(
                     "R15: packed rows survive a cache invalidation",
@@ -96,7 +97,7 @@ final class LeaderMutants {
                             .replace("hasEnded.getAsBoolean()", "false")),
             Mutant.of(
                     "R17: a verification without a joint quorum trusts the rows of its epoch",
-                    5_000,
+                    Scenario.FAILOVER_WITH_ROW_ON_OLD_VOTERS,
                     in("NewLeaderVerification").replace("epoch = proposer.config().epoch()", "epoch = -1")),
             Mutant.of(
                     "R17: a verification without a joint quorum ignores the joining replicas",

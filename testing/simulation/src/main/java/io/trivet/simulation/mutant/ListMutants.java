@@ -10,7 +10,7 @@ final class ListMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
                     "a list is not confirmed",
-                    5_000,
+                    Scenario.LIST_BY_REPLACED_LEADER,
                     in("LaneKeyListing").replace("leaders.confirm()", "Future.succeededFuture()")),
             Mutant.of(
                     "a leader lists before it is verified",

@@ -28,7 +28,10 @@ final class ReplicaMutants {
                     "a replica change uses a majority of all replicas",
                     Scenario.MAJORITY_OF_THE_UNION,
                     majorityOf("config.replicas()")),
-            Mutant.of("a replica change uses only the old voters", majorityOf("config.voters()")),
+            Mutant.of(
+                    "a replica change uses only the old voters",
+                    Scenario.WRITE_ON_OLD_VOTERS,
+                    majorityOf("config.voters()")),
             Mutant.of(
                     "a replica change uses only the new voters",
                     majorityOf("config.isJoint() ? config.nextVoters() : config.voters()")),

@@ -10,6 +10,7 @@ final class SettledRowMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
                     "rows are settled while their writes run",
+                    Scenario.SETTLING_DURING_WRITE,
                     in("UnsettledWrites").remove("&& earlierWrites == 0")),
             Mutant.of(
                     "rows are settled although a repair has failed",
@@ -29,7 +30,10 @@ final class SettledRowMutants {
                     "a comparison counts before the leader is verified",
                     Scenario.UNVERIFIED_COMPARISON,
                     in("AntiEntropy").remove("|| !verified")),
-            Mutant.of("too many missed writes are forgotten", in("MissedWrites").remove("requireComparison(worker);")),
+            Mutant.of(
+                    "too many missed writes are forgotten",
+                    Scenario.LEADER_MISSES_WRITES,
+                    in("MissedWrites").remove("requireComparison(worker);")),
             Mutant.of(
                     "a new replica has no unsettled rows",
                     in("ReplicaStorage").replace("clearRows || missedConfig", "false")),

@@ -235,6 +235,21 @@ final class DamageScenarios {
         return expectRead(cluster, C, "new");
     }
 
+    /** B misses a purge, and then A fails. The tombstone that only B has must not put the key in doubt. */
+    static Optional<String> lostPurge() {
+        ScriptedCluster cluster = new ScriptedCluster(RARE_MAINTENANCE);
+        cluster.leadAndPut(A, KEY, "old");
+        cluster.drop(message -> message.to() == B && message.isRequest(ReplicaRequest.Purge.class));
+        cluster.worker(A).execute(0, KEY, new Operation.Action.Delete());
+        long limitMillis = 2 * cluster.settings().times().retention().purgeGraceMillis();
+        for (int i = 0; i < limitMillis && cluster.worker(C).storedRow(KEY).isPresent(); i++) {
+            cluster.run(1);
+        }
+        cluster.drop(isolate(A));
+        return expect(Optional.empty(), cluster.worker(C).storedRow(KEY), "the row of C")
+                .or(() -> expectRead(cluster, B, "absent"));
+    }
+
     /** Completes the change as soon as A allows it, before a scrub can run. */
     static Optional<String> replaceC(ScriptedCluster cluster) {
         cluster.worker(C).markAsDown();

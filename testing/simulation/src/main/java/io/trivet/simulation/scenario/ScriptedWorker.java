@@ -158,6 +158,10 @@ final class ScriptedWorker {
         disks = DiskLevel.FULL;
     }
 
+    void seeFreeDisks() {
+        disks = DiskLevel.OK;
+    }
+
     boolean hasSynced() {
         return synced;
     }

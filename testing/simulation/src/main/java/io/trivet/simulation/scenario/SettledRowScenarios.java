@@ -21,7 +21,7 @@ final class SettledRowScenarios {
     private SettledRowScenarios() {}
 
     /** A scrub would repair the damage before the script can see it. */
-    private static ScriptedCluster withoutScrub() {
+    static ScriptedCluster withoutScrub() {
         Cooldown never = new Cooldown(Integer.MAX_VALUE, Long.MAX_VALUE);
         return new ScriptedCluster(new Maintenance(20, 0, never, never));
     }
@@ -100,6 +100,26 @@ final class SettledRowScenarios {
         cluster.drop(message -> false);
         cluster.run(2_000);
         return takeOverAndRead(cluster, C, List.of("k"));
+    }
+
+    /**
+     * A write reaches only A, and keeps running for several rounds of settling. A leads again and lists the write, so B
+     * and C must have it too.
+     */
+    static Optional<String> settlingDuringWrite() {
+        ScriptedCluster cluster = withoutScrub();
+        cluster.leadAndPut(A, "k", "old");
+        cluster.drop(message -> message.isRequest(ReplicaRequest.Accept.class));
+        cluster.worker(A).put("k", "new");
+        cluster.run(250);
+        cluster.worker(A).replica().resign("the script says so");
+        cluster.drop(message -> false);
+        cluster.lead(A);
+        Future<List<String>> list = cluster.worker(A).list(() -> {}, () -> {});
+        cluster.run(50);
+        cluster.drop(ScriptedCluster.isolate(A));
+        return DamageScenarios.expect(List.of("new"), list.result(), "the list")
+                .or(() -> DamageScenarios.expectRead(cluster, B, "new"));
     }
 
     private static Optional<String> takeOverAndRead(ScriptedCluster cluster, int leader, List<String> keys) {
