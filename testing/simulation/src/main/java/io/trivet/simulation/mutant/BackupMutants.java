@@ -7,8 +7,6 @@ import java.util.List;
 
 /** Bugs that make a backup differ from its moment, or let fencing numbers fall after a restore. */
 final class BackupMutants {
-    private static final int RARE = 10_000;
-
     static final List<Mutant> ALL = List.of(
             Mutant.of(
                     "B1: the check ignores changes",
@@ -19,11 +17,11 @@ final class BackupMutants {
                             .replace("changed ? Future.succeededFuture()", "true ? Future.succeededFuture()")),
             Mutant.of(
                     "B1: a backup survives a cache invalidation",
-                    RARE,
+                    Scenario.BACKUP_OF_INTERRUPTED_LEADER,
                     in("Leader").replace("observers().clear(); confirmation.failAll();", "confirmation.failAll();")),
             Mutant.of(
                     "B2: a key is noted only when its row is chosen",
-                    RARE,
+                    Scenario.UNCHOSEN_ROW_IN_BACKUP_PAGE,
                     in("BackupSession").remove("note(key, row.state().variableBytes());")),
             Mutant.of(
                     "B2: a key is noted only when its row is sent",
@@ -40,7 +38,7 @@ final class BackupMutants {
                     in("OutdatedKeys").replace("number < takenBy", "false")),
             Mutant.of(
                     "B4: a late start takes over a copy",
-                    RARE,
+                    Scenario.LATE_BACKUP_START,
                     in("BackupRequestHandler").remove("&& known.startedBy() == request.startedBy()")),
             Mutant.of(
                     "D6: a backup leaves out the disputed keys",

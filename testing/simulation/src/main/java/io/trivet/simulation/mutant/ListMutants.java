@@ -76,14 +76,17 @@ final class ListMutants {
                     in("ClusterKeyListing").replace("allMatch(Answer::unchanged)", "anyMatch(Answer::unchanged)")),
             Mutant.of(
                     "N1: a snapshot ignores changes between its marks",
+                    Scenario.WRITES_BETWEEN_MARKS,
                     in("LaneSnapshots").remove("changed |= isFirstChange;")),
             Mutant.of("N2: a snapshot ignores intents", in("LaneSnapshots").remove("changed = true;")),
             Mutant.of(
                     "N3: a snapshot trusts the database for changed keys",
+                    Scenario.WRITES_AFTER_MARK,
                     in("LaneKeyListing")
                             .remove("replaced.keySet().stream().filter(span::contains).forEach(dirty::add);")),
             Mutant.of(
                     "N3: a snapshot keeps the state before the last change",
+                    Scenario.WRITES_AFTER_MARK,
                     in("LaneSnapshots").remove("&& !replaced.containsKey(key)")));
 
     private ListMutants() {}

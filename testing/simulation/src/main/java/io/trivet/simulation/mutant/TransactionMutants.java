@@ -22,6 +22,7 @@ final class TransactionMutants {
             Mutant.of("T1: a transaction's read ignores an intent", unblocked("operation.action() instanceof Inspect")),
             Mutant.of(
                     "T2: a value expires under an intent",
+                    Scenario.EXPIRY_UNDER_INTENT,
                     in("KeyState")
                             .remove("&& intent().isEmpty()")
                             .andIn("KeyBatch")
@@ -73,13 +74,14 @@ final class TransactionMutants {
                             .insertBefore(".map(second -> {", ".compose(early -> intents.map(early))")),
             Mutant.of(
                     "T7: the two reads cannot tell absent keys apart",
-                    RARE,
+                    Scenario.ALTERNATING_KEYS,
                     in("IntentApplier")
                             .replace(
                                     "new Observed(state.fencingNumber(),",
                                     "new Observed(state.isPresent() ? state.fencingNumber() : 0,")),
             Mutant.of(
                     "T7: a read with intents does not check that they were still there",
+                    Scenario.ALTERNATING_KEYS,
                     in("TransactionAttempt")
                             .replace(
                                     "confirmed = ended.fate() == Fate.REMOVED",
@@ -92,7 +94,7 @@ final class TransactionMutants {
                             .replace("OperationId.max(stored.newestDroppedId(), newestPurgedId)", "newestPurgedId")),
             Mutant.of(
                     "T8: the anchor ignores the purge watermark",
-                    RARE,
+                    Scenario.PURGED_DECISION,
                     in("IntentApplier")
                             .replace(
                                     "OperationId.max(stored.newestDroppedId(), newestPurgedId)",
@@ -111,7 +113,7 @@ final class TransactionMutants {
                     in("StepSender").replace("return commit &&", "return false &&")),
             Mutant.of(
                     "T9: a commit that the anchor may have forgotten counts as aborted",
-                    RARE,
+                    Scenario.FORGOTTEN_COMMIT,
                     in("TransactionAttempt").replace("ended.fate() == Fate.FORGOTTEN", "false")),
             Mutant.of(
                     "T9: the decision of another attempt confirms this one",
@@ -128,6 +130,7 @@ final class TransactionMutants {
             Mutant.of("B5: a backup applies all intents", in("CopiedIntents").replace("if (applies &&", "if (")),
             Mutant.of(
                     "B5: a backup ignores anchors outside its prefix",
+                    Scenario.ANCHOR_OUTSIDE_BACKUP,
                     in("BackupSession").replace("covers(other.key())", "false")));
 
     private TransactionMutants() {}

@@ -4,6 +4,7 @@ import static io.trivet.simulation.mutant.SourcePatch.in;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.simulation.scenario.Scenario;
 import java.util.List;
 
 /** Bugs that make watchers see a change too early, too late, or never. */
@@ -27,11 +28,11 @@ final class WatchMutants {
                     in("MissedChangeScan").replace("mayBeMissed(metadata.highestStamp(), since)", "false")),
             Mutant.of(
                     "a change buffer survives a cache invalidation",
-                    10_000,
+                    Scenario.WATCH_OF_INTERRUPTED_LEADER,
                     in("WatchFeed").replace("if (rowsKept)", "if (true)")),
             Mutant.of(
                     "a new leader scans before it is verified",
-                    10_000,
+                    Scenario.WATCH_OF_UNVERIFIED_LEADER,
                     in("WatchFeed").remove("&& leader.leadership().isVerified()")),
             Mutant.of(
                     "a response without a new prefix counts",
@@ -62,14 +63,17 @@ final class WatchMutants {
                     2_000,
                     in("MissedChangeScan").remove("key.startsWith(prefix) &&")),
             Mutant.of("a scan serves another prefix", 2_000, in("WatchFeed").remove("last.prefix.equals(prefix) &&")),
-            Mutant.of("a scan serves an older ballot", 10_000, in("WatchFeed").remove("&& last.since.equals(since)")),
+            Mutant.of(
+                    "a scan serves an older ballot",
+                    Scenario.SCAN_OF_LATER_BALLOT,
+                    in("WatchFeed").remove("&& last.since.equals(since)")),
             Mutant.of(
                     "a scan lacks the changes since its start",
-                    10_000,
+                    Scenario.WRITE_AFTER_SCAN,
                     in("ChangeBuffer").remove("later.forEach(change -> newest.put(change.key(), change));")),
             Mutant.of(
                     "a scan counts although later changes are dropped",
-                    2_000,
+                    Scenario.DROPPED_WRITE_AFTER_SCAN,
                     in("WatchFeed").remove("|| !entry.buffer.reaches(scan.start)")),
             Mutant.of(
                     "expiries from before a watch are not loaded",

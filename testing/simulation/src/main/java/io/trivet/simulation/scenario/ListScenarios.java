@@ -6,6 +6,8 @@ import static io.trivet.simulation.scenario.ScriptedCluster.B;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.TransactionStep;
 import io.trivet.core.listing.LaneKeyListing;
@@ -15,6 +17,7 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** The {@link Scenario}s in which a leader's keys change during a list. */
 final class ListScenarios {
@@ -68,6 +71,54 @@ final class ListScenarios {
         cluster.run(10);
         cluster.release();
         return check(cluster, list);
+    }
+
+    /** A client writes at A, and then at B. Both writes come after A's second mark, and before B's second mark. */
+    static Optional<String> writesBetweenMarks() {
+        ScriptedCluster cluster = withValue("old");
+        String other = IntStream.range(0, 100)
+                .mapToObj(i -> "k" + i)
+                .filter(key -> cluster.map().partitionOf(Bytes.utf8(key).array()) == 1)
+                .findFirst()
+                .orElseThrow();
+        cluster.worker(B).replica().tryToLead(1);
+        cluster.run(500);
+        LaneKeyListing first = cluster.worker(A).newListing();
+        LaneKeyListing second = cluster.worker(B).newListing();
+        LaneQuery query = new LaneQuery(List.of(1), KeySpan.of(Bytes.EMPTY, Bytes.EMPTY), 10, true, SNAPSHOT);
+        boolean unchanged = false;
+        for (int round = 1; round <= 5 && !unchanged; round++) {
+            unchanged = isUnchanged(first, ScriptedWorker.allKeys(SNAPSHOT));
+            if (round == 2) {
+                cluster.worker(A).put(KEY, "new");
+                cluster.run(50);
+                cluster.worker(B).put(1, other, "new");
+                cluster.run(50);
+            }
+            unchanged &= isUnchanged(second, query);
+        }
+        Future<List<String>> earlier = ScriptedWorker.list(first, SNAPSHOT);
+        Future<Integer> later = second.list(query).map(page -> page.items().size());
+        cluster.run(50);
+        return List.of("new").equals(earlier.result()) || later.result() == 0
+                ? Optional.empty()
+                : Optional.of("a snapshot has a client's second write, but not its first");
+    }
+
+    private static boolean isUnchanged(LaneKeyListing listing, LaneQuery query) {
+        SnapshotMark mark = new SnapshotMark(query, SnapshotMark.Step.MARK);
+        return listing.mark(mark).result().unchanged();
+    }
+
+    /** Two writes are chosen and stored after the marks, and before the list. */
+    static Optional<String> writesAfterMark() {
+        ScriptedCluster cluster = withValue("chosen");
+        LaneKeyListing listing = marked(cluster);
+        for (String value : List.of("later", "latest")) {
+            cluster.worker(A).put(KEY, value);
+            cluster.run(50);
+        }
+        return check(cluster, ScriptedWorker.list(listing, SNAPSHOT));
     }
 
     /** B leads and writes after A's marks. A leads again before the list. */

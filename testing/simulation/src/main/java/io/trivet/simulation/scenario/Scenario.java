@@ -88,7 +88,22 @@ public enum Scenario {
     REMOVED_SITE_RETURNS(RejoinScenarios::removedSiteReturns),
     REMOVED_SITE_HAS_NEWEST_PLAN(RejoinScenarios::removedSiteHasNewestPlan),
     REMOVED_HOME_WRITES(RejoinScenarios::removedHomeWrites),
-    ALL_SITES_RESTORED(RejoinScenarios::allSitesRestored);
+    ALL_SITES_RESTORED(RejoinScenarios::allSitesRestored),
+    BACKUP_OF_INTERRUPTED_LEADER(BackupScenarios::interruptedLeader),
+    UNCHOSEN_ROW_IN_BACKUP_PAGE(BackupScenarios::unchosenRowInPage),
+    LATE_BACKUP_START(BackupScenarios::lateStart),
+    WATCH_OF_INTERRUPTED_LEADER(WatchScenarios::interruptedLeader),
+    WATCH_OF_UNVERIFIED_LEADER(WatchScenarios::unverifiedLeader),
+    SCAN_OF_LATER_BALLOT(WatchScenarios::scanOfLaterBallot),
+    WRITE_AFTER_SCAN(() -> WatchScenarios.writeAfterScan(false)),
+    DROPPED_WRITE_AFTER_SCAN(() -> WatchScenarios.writeAfterScan(true)),
+    ANCHOR_OUTSIDE_BACKUP(IntentScenarios::anchorOutsideBackup),
+    EXPIRY_UNDER_INTENT(IntentScenarios::expiryUnderIntent),
+    WRITES_BETWEEN_MARKS(ListScenarios::writesBetweenMarks),
+    WRITES_AFTER_MARK(ListScenarios::writesAfterMark),
+    ALTERNATING_KEYS(() -> new TransactionScenarios().alternatingKeys()),
+    PURGED_DECISION(() -> new TransactionScenarios().purgedDecision()),
+    FORGOTTEN_COMMIT(() -> new TransactionScenarios().forgottenCommit());
 
     private final Supplier<Optional<String>> script;
 

@@ -138,6 +138,11 @@ final class ScriptedCluster {
         droppedOwn = filter;
     }
 
+    /** Keeps leaders from comparing their own rows, until the next {@link #dropOwn}. */
+    void stallVerifications() {
+        dropOwn(request -> request instanceof ReplicaRequest.ListKeys || request instanceof ReplicaRequest.Digest);
+    }
+
     /** Matches every message from or to this worker. */
     static Predicate<Message> isolate(int number) {
         return message -> message.from() == number || message.to() == number;

@@ -30,6 +30,7 @@ import io.trivet.core.listing.LaneQuery;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.DiskLevel;
 import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.watch.WatchFeed;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
 import io.trivet.simulation.world.SimStoreOptions;
@@ -42,9 +43,12 @@ import java.util.UUID;
 
 /** Models one worker of a {@link ScriptedCluster}: its database and the process that receives its messages. */
 final class ScriptedWorker {
+    static final WatchFeed.Limits WATCH_LIMITS = new WatchFeed.Limits(4, 1 << 20, 1 << 10);
+
     private final ScriptedCluster cluster;
     private final int number;
     private final ScriptedDatabase rows;
+    private final WatchFeed watchFeed;
     private LaneReplicas replica;
     private final Set<RowDamage> damageReports = new LinkedHashSet<>();
     private DiskLevel disks = DiskLevel.OK;
@@ -56,7 +60,9 @@ final class ScriptedWorker {
         this.cluster = cluster;
         this.number = number;
         this.rows = new ScriptedDatabase(new InMemoryRows(0));
+        this.watchFeed = new WatchFeed(new SimScheduler(cluster.time(), 0, SimWallClock.exact()), WATCH_LIMITS);
         this.replica = startAnother();
+        watchFeed.attach(() -> Optional.of(replica));
     }
 
     private LaneReplicas connect(boolean checksFence) {
@@ -95,6 +101,10 @@ final class ScriptedWorker {
 
     LaneReplicas replica() {
         return replica;
+    }
+
+    WatchFeed watchFeed() {
+        return watchFeed;
     }
 
     Leader leader() {
@@ -263,6 +273,21 @@ final class ScriptedWorker {
     }
 
     private final class ScriptListener implements ConsensusListener {
+        @Override
+        public void onChosen(int partition, Ballot ballot, Bytes key, Row row) {
+            watchFeed.onChosen(partition, key, row);
+        }
+
+        @Override
+        public void onBallotRenewed(int partition, Ballot from, Ballot to, boolean kept) {
+            watchFeed.onBallotRenewed(partition, to, kept);
+        }
+
+        @Override
+        public void onLeadershipEnded(int partition, Ballot ballot, String reason) {
+            watchFeed.onLeadershipEnded(partition);
+        }
+
         @Override
         public void onSynced(int partition, Ballot ballot) {
             synced = true;
