@@ -36,7 +36,7 @@ final class WatchMutants {
                     in("WatchFeed").remove("&& leader.leadership().isVerified()")),
             Mutant.of(
                     "a response without a new prefix counts",
-                    2_000,
+                    Scenario.POLL_WITHOUT_NEW_PREFIX,
                     in("ChangePoller").remove("&& !lacksKeys")),
             Mutant.of(
                     "a watcher joins the live stream before its prefix is polled",
@@ -56,7 +56,7 @@ final class WatchMutants {
                     in("WatchSession").remove("behind.putIfAbsent(partition, known);")),
             Mutant.of(
                     "a watcher gets an id while it catches up",
-                    2_000,
+                    Scenario.RESUME_DURING_CATCH_UP,
                     in("WatchSession").replace("return ready && behind.isEmpty();", "return ready;")),
             Mutant.of(
                     "other keys count towards the limit of a scan",

@@ -103,7 +103,9 @@ public enum Scenario {
     WRITES_AFTER_MARK(ListScenarios::writesAfterMark),
     ALTERNATING_KEYS(() -> new TransactionScenarios().alternatingKeys()),
     PURGED_DECISION(() -> new TransactionScenarios().purgedDecision()),
-    FORGOTTEN_COMMIT(() -> new TransactionScenarios().forgottenCommit());
+    FORGOTTEN_COMMIT(() -> new TransactionScenarios().forgottenCommit()),
+    POLL_WITHOUT_NEW_PREFIX(() -> new WatchHubScenarios().pollWithoutNewPrefix()),
+    RESUME_DURING_CATCH_UP(() -> new WatchHubScenarios().resumeDuringCatchUp());
 
     private final Supplier<Optional<String>> script;
 
