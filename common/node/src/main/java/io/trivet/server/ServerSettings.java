@@ -105,7 +105,8 @@ public record ServerSettings(
     }
 
     public ClusterNode.Settings ofNode(int lanes) {
-        GatewaySettings gateway = GatewaySettings.DEFAULTS.withDefaultTimeout(api.timeouts().requestMillis());
+        GatewaySettings gateway =
+                GatewaySettings.DEFAULTS.withDefaultTimeout(api.timeouts().requestMillis());
         return new ClusterNode.Settings(name, zone, lanes, gateway, detection);
     }
 

@@ -82,7 +82,8 @@ public final class SimulateCommand implements Callable<Integer> {
         if (options.seeds.isPresent() && options.minutes.isPresent()) {
             throw new ParameterException(spec.commandLine(), "Use either --seeds or --minutes, not both");
         }
-        if (options.healing && (options.watch || options.runOptions().backedUp() || options.sites || options.upgrades)) {
+        if (options.healing
+                && (options.watch || options.runOptions().backedUp() || options.sites || options.upgrades)) {
             throw new ParameterException(spec.commandLine(), "With --healing, the seed chooses the workload");
         }
         if (options.mutant.isPresent() && options.mutants().isEmpty()) {

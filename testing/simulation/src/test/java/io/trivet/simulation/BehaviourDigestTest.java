@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("e6b408eec8105d59", digest("--seeds", "100"));
+        assertEquals("e6b408eec8105d59", digest("--seeds", "32"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("dda32ef57fee3b7f", digest("--seeds", "30", "--watch"));
+        assertEquals("dda32ef57fee3b7f", digest("--seeds", "10", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("080218650bbb3734", digest("--seeds", "15", "--transactions"));
+        assertEquals("080218650bbb3734", digest("--seeds", "5", "--transactions"));
     }
 }

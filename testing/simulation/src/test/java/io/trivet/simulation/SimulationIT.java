@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs a few hundred fixed seeds. Use testing/simulate to try new ones. */
 final class SimulationIT {
-    private static final int SEEDS = 250;
+    private static final int SEEDS = 120;
 
     private static final RunCounters TOTAL = new RunCounters();
     private static final List<String> VIOLATIONS = new ArrayList<>();

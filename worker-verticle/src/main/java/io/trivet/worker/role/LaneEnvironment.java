@@ -30,7 +30,11 @@ public record LaneEnvironment(
      * @param backupKeyBytes the memory for the keys that change during a backup
      */
     public record Tuning(
-            long stallMillis, long reconnectMillis, long responseTimeoutMillis, long backupKeyBytes, ConsensusSettings consensus) {}
+            long stallMillis,
+            long reconnectMillis,
+            long responseTimeoutMillis,
+            long backupKeyBytes,
+            ConsensusSettings consensus) {}
 
     boolean owns(int partition) {
         return EventBusAddresses.laneOf(partition, lanes) == index;

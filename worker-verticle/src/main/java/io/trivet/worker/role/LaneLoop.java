@@ -66,7 +66,8 @@ public final class LaneLoop {
                 lane,
                 new LaneKeyListing(lane::replicas, loop),
                 environment.events().watchFeed(),
-                new BackupRequestHandler(loop, lane::replicas, environment.tuning().backupKeyBytes()));
+                new BackupRequestHandler(
+                        loop, lane::replicas, environment.tuning().backupKeyBytes()));
         environment.events().watchFeed().attach(lane::replicas);
         RpcEndpoint endpoint =
                 node.membership().openEndpoint(EventBusAddresses.laneEndpoint(index), loop, this::senderState, handler);

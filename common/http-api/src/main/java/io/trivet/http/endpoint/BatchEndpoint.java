@@ -47,8 +47,6 @@ public record BatchEndpoint(KeyValueService service, JsonParserThread parser, Ho
             HttpHeaders.IF_NONE_MATCH,
             "if_none_match");
 
-
-
     @Override
     public Future<ApiResponse> serve(ApiRequest request) {
         PER_OPERATION_HEADERS.forEach((header, jsonField) -> {

@@ -83,7 +83,8 @@ public final class ClusterEndpoints {
         ClusterVerdict verdict = ClusterVerdict.of(Map.of(
                 "partitions", map.partitions().size(),
                 "replicas", map.replicationFactor(),
-                "progress", Map.of("under_replicated", progress.underReplicated(), "unavailable", progress.unavailable()),
+                "progress",
+                        Map.of("under_replicated", progress.underReplicated(), "unavailable", progress.unavailable()),
                 "nodes", nodes.getList()));
         List<JsonObject> findings = verdict.findings().stream()
                 .map(finding -> JsonObject.of("node", finding.node(), "kind", finding.kind())

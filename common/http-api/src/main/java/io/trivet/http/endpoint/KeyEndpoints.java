@@ -38,7 +38,6 @@ public record KeyEndpoints(KeyValueService service, AcksAllWaiter replication) {
     private static final Set<String> INCREMENT_PARAMETERS = Set.of(INCREMENT, "ttl", "min", "max", "acks", "timeout");
     private static final Set<String> SHORT_INCREMENT_PARAMETERS = Set.of("by", "ttl", "min", "max", "acks", "timeout");
 
-
     public Future<ApiResponse> get(ApiRequest request) {
         Precondition condition = PreconditionParser.of(request);
         return service.read(key(request), request)

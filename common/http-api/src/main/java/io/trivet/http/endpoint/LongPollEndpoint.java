@@ -33,12 +33,12 @@ import java.util.function.Supplier;
  * changes or the time is up.
  */
 public record LongPollEndpoint(
-            Endpoint read,
-            Function<ApiRequest, Bytes> keyOf,
-            KeyValueService service,
-            WatchService watchService,
-            Scheduler scheduler) implements Endpoint {
-
+        Endpoint read,
+        Function<ApiRequest, Bytes> keyOf,
+        KeyValueService service,
+        WatchService watchService,
+        Scheduler scheduler)
+        implements Endpoint {
 
     /**
      * @param read performs a normal read

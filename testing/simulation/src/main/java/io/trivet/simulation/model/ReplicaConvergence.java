@@ -116,7 +116,11 @@ public final class ReplicaConvergence {
 
     private Map<Bytes, Row> rows(int worker, int partition) {
         Map<Bytes, Row> rows = new TreeMap<>();
-        cluster.worker(worker).database().rows().entries(partition).forEach(entry -> rows.put(entry.key(), entry.row()));
+        cluster.worker(worker)
+                .database()
+                .rows()
+                .entries(partition)
+                .forEach(entry -> rows.put(entry.key(), entry.row()));
         return rows;
     }
 }

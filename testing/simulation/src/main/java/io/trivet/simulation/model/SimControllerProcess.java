@@ -151,13 +151,15 @@ final class SimControllerProcess implements RandomPlanner.Workers {
     }
 
     private static WorkerInfo describe(SimWorker worker) {
-        return new WorkerInfo(worker.number(), worker.identity(), worker.toString(), 0, 0, WorkerInfo.State.ACTIVE, "", "");
+        return new WorkerInfo(
+                worker.number(), worker.identity(), worker.toString(), 0, 0, WorkerInfo.State.ACTIVE, "", "");
     }
 
     @Override
     public Optional<WorkerInfo> newWorker(ClusterMap known) {
         return cluster.workers().stream()
-                .filter(worker -> worker.number() == known.nextWorkerNumber() && heartbeats.containsKey(worker.identity()))
+                .filter(worker ->
+                        worker.number() == known.nextWorkerNumber() && heartbeats.containsKey(worker.identity()))
                 .map(SimControllerProcess::describe)
                 .findFirst();
     }

@@ -90,7 +90,8 @@ public final class SimLane implements StallDetectingStorage.Listener {
     }
 
     void open() {
-        StallDetectingStorage watched = new StallDetectingStorage(store, process.time(), () -> STALL_LIMIT_MILLIS, this);
+        StallDetectingStorage watched =
+                new StallDetectingStorage(store, process.time(), () -> STALL_LIMIT_MILLIS, this);
         ReplicaEnvironment environment = new ReplicaEnvironment(
                 process.node().number(),
                 process.session(),

@@ -38,7 +38,8 @@ public final class UpgradeSimulation {
         if (profile.kind() == RunProfile.Kind.CONTROLLER_FAULTS) {
             nemesis.start();
         }
-        cluster.runUntil(BOOTSTRAP_LIMIT_MILLIS, () -> cluster.gateways().stream().allMatch(SimGateway::isReady));
+        cluster.runUntil(
+                BOOTSTRAP_LIMIT_MILLIS, () -> cluster.gateways().stream().allMatch(SimGateway::isReady));
         if (profile.kind() != RunProfile.Kind.CONTROLLER_FAULTS) {
             nemesis.start();
         }

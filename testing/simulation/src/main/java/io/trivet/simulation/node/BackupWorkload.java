@@ -23,7 +23,12 @@ final class BackupWorkload {
         int slowdown = profile.hasRealLimits() ? SLOWDOWN : 1;
         this.intervalMillis = slowdown * MAX_INTERVAL_MILLIS;
         this.settings = new BackupSettings(
-                random.between(1, 3), 60 * slowdown, random.between(10, 80), random.between(5, 100), 10 * slowdown, 1_000 * slowdown);
+                random.between(1, 3),
+                60 * slowdown,
+                random.between(10, 80),
+                random.between(5, 100),
+                10 * slowdown,
+                1_000 * slowdown);
     }
 
     void start(NodeCluster cluster) {

@@ -33,7 +33,8 @@ enum Fault {
     static final List<Fault> HARMLESS_ALONE =
             List.copyOf(EnumSet.complementOf(EnumSet.of(POWER_LOSS, ADD_WORKER, SECOND_PROCESS)));
 
-    private static final List<Fault> OF_WORKERS = List.of(PAUSE, PAUSE, PAUSE, KILL, KILL, CUT, ISOLATE, HANDOVER, ELECTION);
+    private static final List<Fault> OF_WORKERS =
+            List.of(PAUSE, PAUSE, PAUSE, KILL, KILL, CUT, ISOLATE, HANDOVER, ELECTION);
     private static final List<Fault> OF_DATABASES =
             List.of(BREAK_CONNECTIONS, BREAK_CONNECTIONS, FAIL_COMMIT, STALL_DATABASE, RESTART_DATABASE);
     private static final List<Fault> OF_IDENTITIES = List.of(SECOND_PROCESS, SECOND_PROCESS, LOSE_DISK);
@@ -42,7 +43,8 @@ enum Fault {
         return random.pick(
                 switch (kind) {
                     case HEALING -> List.of(values());
-                    case GENERAL -> random.pick(List.of(OF_WORKERS, OF_WORKERS, OF_WORKERS, OF_DATABASES, OF_IDENTITIES));
+                    case GENERAL ->
+                        random.pick(List.of(OF_WORKERS, OF_WORKERS, OF_WORKERS, OF_DATABASES, OF_IDENTITIES));
                     case DATABASE_FAULTS -> random.oneIn(6) ? OF_WORKERS : OF_DATABASES;
                     case STALE_WORKERS -> random.oneIn(3) ? OF_WORKERS : OF_IDENTITIES;
                     case REJOIN -> random.oneIn(4) ? OF_WORKERS : List.of(ELECTION);

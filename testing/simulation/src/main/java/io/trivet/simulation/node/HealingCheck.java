@@ -75,7 +75,9 @@ record HealingCheck(NodeCluster cluster) {
     private Optional<String> problemWith(ClusterMap map, int partition) {
         PartitionConfig config = map.config(partition);
         List<WorkerInfo> active = activeWorkers(map);
-        long voters = config.voters().stream().filter(number -> cluster.worker(number).isPresent()).count();
+        long voters = config.voters().stream()
+                .filter(number -> cluster.worker(number).isPresent())
+                .count();
         if (config.isJoint() || voters < Math.min(map.replicationFactor(), active.size())) {
             return Optional.of("is moving or under-replicated");
         }
@@ -88,7 +90,13 @@ record HealingCheck(NodeCluster cluster) {
         OptionalInt preferred = OptionalInt.of(map.assignment(partition).preferredLeader());
         // A worker avoids leading for up to a day after it has found damage.
         boolean isLedWell = cluster.counters().damagedRows > 0
-                || cluster.nodes().get(0).process().node().view().leader(partition).equals(preferred);
+                || cluster.nodes()
+                        .get(0)
+                        .process()
+                        .node()
+                        .view()
+                        .leader(partition)
+                        .equals(preferred);
         return isLedWell ? Optional.empty() : Optional.of("is not led by its preferred leader");
     }
 

@@ -62,7 +62,16 @@ public final class HealingSimulation {
         boolean watched = random.oneIn(3);
         boolean backedUp = random.oneIn(3);
         return new RunOptions(
-                given.operations(), watched, backedUp, transactions, undo, false, false, true, given.traced(), given.digested());
+                given.operations(),
+                watched,
+                backedUp,
+                transactions,
+                undo,
+                false,
+                false,
+                true,
+                given.traced(),
+                given.digested());
     }
 
     public static RunResult run(long seed, RunOptions options) {
@@ -95,7 +104,11 @@ public final class HealingSimulation {
         cluster.heal();
         // This comes before the final reads, because they would elect leaders and end intents.
         awaitHealing();
-        return cluster.invariants().violation().or(cluster::checkKeysReadable).or(workloads::check).or(cluster::checkHistory);
+        return cluster.invariants()
+                .violation()
+                .or(cluster::checkKeysReadable)
+                .or(workloads::check)
+                .or(cluster::checkHistory);
     }
 
     private void runClients() {
@@ -144,7 +157,8 @@ public final class HealingSimulation {
 
     private void awaitHealing() {
         HealingCheck check = new HealingCheck(cluster);
-        cluster.await(HEALING_LIMIT_MILLIS, () -> nemesis.isQuiet() && check.problem().isEmpty());
+        cluster.await(
+                HEALING_LIMIT_MILLIS, () -> nemesis.isQuiet() && check.problem().isEmpty());
         check.problem()
                 .ifPresent(problem -> cluster.invariants().report("stuck: " + problem + ": " + cluster.describe()));
     }

@@ -47,7 +47,9 @@ final class NodeNemesis {
                 cluster.time().schedule(random.below(random.oneIn(2) ? 12 : 1_000), () -> injectAny(victim));
             }
         });
-        repeat((cluster.profile().hasRealLimits() ? 1 : 2) * faults.faultIntervalMillis(), () -> injectAny(pickVictim()));
+        repeat(
+                (cluster.profile().hasRealLimits() ? 1 : 2) * faults.faultIntervalMillis(),
+                () -> injectAny(pickVictim()));
         if (faults.forcedElections()) {
             repeat(kind == RunProfile.Kind.FAILOVERS ? 60 : 250, () -> inject(Fault.ELECTION, pickVictim()));
         }
@@ -95,7 +97,9 @@ final class NodeNemesis {
     /** Drains a replica, which may be joining, and ends earlier drains. So changes start, turn and are aborted. */
     private void changeReplicas() {
         cluster.invariants().newestMap().ifPresent(map -> {
-            WorkerSet replicas = map.config(random.between(ClusterMap.MAP_PARTITION, map.partitions().size() - 1)).replicas();
+            WorkerSet replicas = map.config(random.between(
+                            ClusterMap.MAP_PARTITION, map.partitions().size() - 1))
+                    .replicas();
             SimNodeProcess gateway = cluster.pickGateway(random).process();
             map.workers().stream()
                     .filter(worker -> worker.state() == WorkerInfo.State.DRAINING && !random.oneIn(4))

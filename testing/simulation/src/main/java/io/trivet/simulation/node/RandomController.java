@@ -28,8 +28,11 @@ final class RandomController implements RandomPlanner.Workers {
     }
 
     void start() {
-        List<WorkerInfo> workers = cluster.workers().stream().map(node -> describe(node, node.index())).toList();
-        cluster.onMap(cluster.pickGateway(random), planner.firstMap(workers, PartitionConfig.of(0, WorkerSet.of(0, 1, 2))));
+        List<WorkerInfo> workers = cluster.workers().stream()
+                .map(node -> describe(node, node.index()))
+                .toList();
+        cluster.onMap(
+                cluster.pickGateway(random), planner.firstMap(workers, PartitionConfig.of(0, WorkerSet.of(0, 1, 2))));
         cluster.nodes().forEach(this::sendMap);
     }
 

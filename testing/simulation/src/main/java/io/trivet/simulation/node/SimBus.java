@@ -40,7 +40,8 @@ final class SimBus {
     SimBus(TestedCluster cluster, SeededRandom random) {
         this.cluster = cluster;
         this.random = random;
-        this.network = new SimNetwork(cluster.time(), random.fork(), cluster.profile().network());
+        this.network =
+                new SimNetwork(cluster.time(), random.fork(), cluster.profile().network());
     }
 
     void heal() {
@@ -86,10 +87,11 @@ final class SimBus {
 
         @Override
         public Future<Void> start(Listener listener) {
-            return time.delay(cluster.profile().hasRealLimits() ? random.between(300, 3_000) : random.below(20)).andThen(waited -> {
-                joined = Optional.of(listener);
-                ports.put(prefix, this);
-            });
+            return time.delay(cluster.profile().hasRealLimits() ? random.between(300, 3_000) : random.below(20))
+                    .andThen(waited -> {
+                        joined = Optional.of(listener);
+                        ports.put(prefix, this);
+                    });
         }
 
         /** The others notice the exit of a process at once, but not the power loss of its machine. */
@@ -122,7 +124,8 @@ final class SimBus {
         public boolean send(String address, Buffer body) {
             // With short limits, a relay would end each cut before the protocol notices it.
             Optional.ofNullable(ports.get(EventBusAddresses.sessionPrefixOf(address)))
-                    .filter(to -> cluster.profile().hasRealLimits() || !address.endsWith(EventBusAddresses.RELAY_ENDPOINT))
+                    .filter(to ->
+                            cluster.profile().hasRealLimits() || !address.endsWith(EventBusAddresses.RELAY_ENDPOINT))
                     .ifPresent(to -> deliver(to, address, body));
             return isJoined();
         }
@@ -138,7 +141,8 @@ final class SimBus {
             Runnable arrive = () -> to.handlers.get(address).handle(Buffer.buffer(bytes));
             if (cluster.profile().hasRealLimits() || !carriesRequests(to, address)) {
                 transmit(to, arrive);
-            } else if (isJoined() && link(machine, to.machine).cutUntil <= cluster.time().now()) {
+            } else if (isJoined()
+                    && link(machine, to.machine).cutUntil <= cluster.time().now()) {
                 network.sendAtMostOnce(machine, to.machine, () -> to.time.deliver(arrive));
             }
         }
@@ -154,7 +158,8 @@ final class SimBus {
             long now = cluster.time().now();
             if (isJoined() && link.cutUntil - now <= MAX_HELD_MILLIS) {
                 int slowdown = cluster.isHealed() ? 1 : cluster.profile().slowdown();
-                int latency = slowdown * random.between(1, cluster.profile().network().maxLatencyMillis());
+                int latency =
+                        slowdown * random.between(1, cluster.profile().network().maxLatencyMillis());
                 link.lastArrival = Math.max(link.lastArrival, Math.max(link.cutUntil, now) + latency);
                 to.time.schedule(link.lastArrival - now, arrive);
             }

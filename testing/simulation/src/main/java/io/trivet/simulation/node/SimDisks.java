@@ -61,7 +61,8 @@ final class SimDisks {
     /** When the cluster is healed, bad pages become writable again. That stands for the operator's refill. */
     void damageUntilHealed(SeededRandom random) {
         if (cluster.isHealed()) {
-            cluster.workers().forEach(worker -> worker.database().orElseThrow().rows().replaceBadPages());
+            cluster.workers()
+                    .forEach(worker -> worker.database().orElseThrow().rows().replaceBadPages());
             return;
         }
         int slowdown = cluster.profile().hasRealLimits() ? 10 : 1;

@@ -27,7 +27,13 @@ final class SimLaneStore extends SimStore implements LaneStore {
     private final AtomicLong commits;
 
     /** @param commits counts the confirmed commits of this lane, over all its connections */
-    SimLaneStore(SimDatabase database, int lane, SimScheduler time, SimLatency latency, SimStoreOptions options, AtomicLong commits) {
+    SimLaneStore(
+            SimDatabase database,
+            int lane,
+            SimScheduler time,
+            SimLatency latency,
+            SimStoreOptions options,
+            AtomicLong commits) {
         super(database, lane, time, latency, options);
         this.commits = commits;
     }

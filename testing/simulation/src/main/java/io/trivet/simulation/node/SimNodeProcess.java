@@ -49,19 +49,18 @@ final class SimNodeProcess {
         ProcessExit exit = (code, reason) -> machine.onExit(this, code, reason);
         ClusterMembership membership = new ClusterMembership(machine.toString(), main, port, exit);
         ControllerSettings settings = ControllerSettings.read(machine.configuration());
-        this.storage = machine.database()
-                .map(database ->
-                        new SimWorkerMachine(cluster, machine, time, main));
+        this.storage = machine.database().map(database -> new SimWorkerMachine(cluster, machine, time, main));
         if (storage.isPresent()) {
-            Worker.Settings role = cluster.settings().ofWorker(WorkerSettings.read(machine.configuration()).role());
+            Worker.Settings role = cluster.settings()
+                    .ofWorker(WorkerSettings.read(machine.configuration()).role());
             Worker worker = new Worker(role, membership, storage.get(), new WorkerExit(exit));
             this.node = worker.node();
             this.leave = worker::leave;
             this.onDiskLevel = worker::onDiskLevel;
             main.execute(() -> storage.get().start(worker));
         } else {
-            SeparateController role =
-                    new SeparateController(cluster.settings().ofNode(settings.server().ofNode(ClusterNode.NO_LANES)), membership);
+            SeparateController role = new SeparateController(
+                    cluster.settings().ofNode(settings.server().ofNode(ClusterNode.NO_LANES)), membership);
             this.node = role.node();
             this.leave = role::leave;
             this.onDiskLevel = level -> {};
@@ -75,7 +74,8 @@ final class SimNodeProcess {
             controller.ifPresent(Controller::withdraw);
         }
         this.gateway = node.openGateway(main, node.endpoint());
-        this.leaders = new RpcLeaderClient(node.endpoint(), node.view(), membership.directory(), new LeaderSearch(gateway));
+        this.leaders =
+                new RpcLeaderClient(node.endpoint(), node.view(), membership.directory(), new LeaderSearch(gateway));
         this.watches = new SimWatchHub(leaders, main);
         membership.maps().onNewer(map -> cluster.onMap(machine, map));
     }
@@ -106,8 +106,11 @@ final class SimNodeProcess {
 
     /** Does nothing unless this worker leads the partition. */
     void handOver(int partition, SimNode successor) {
-        successor.number().ifPresent(number -> time.deliver(() -> callLane(partition, new RpcRequest.TransferLeadership(partition, number))
-                .onSuccess(resigned -> successor.process().lead(partition))));
+        successor
+                .number()
+                .ifPresent(number ->
+                        time.deliver(() -> callLane(partition, new RpcRequest.TransferLeadership(partition, number))
+                                .onSuccess(resigned -> successor.process().lead(partition))));
     }
 
     private Future<?> callLane(int partition, RpcRequest<?> request) {

@@ -46,14 +46,16 @@ final class SimWorkerMachine implements WorkerMachine {
     private final List<SimStore> stores = new ArrayList<>();
 
     SimWorkerMachine(TestedCluster cluster, SimNode node, SimScheduler time, NodeLoop main) {
-        SimStoreOptions fenced = SimStoreOptions.defaults(cluster.profile().shape().lanes());
+        SimStoreOptions fenced =
+                SimStoreOptions.defaults(cluster.profile().shape().lanes());
         this.cluster = cluster;
         this.options = node.locksDatabase() ? fenced.confirmingFromMemory() : fenced;
         this.database = node.database().orElseThrow();
         this.time = time;
         this.main = main;
         this.checks = new CheckingListener(cluster, node);
-        this.laneCommits = Stream.generate(AtomicLong::new).limit(options.lanes()).toList();
+        this.laneCommits =
+                Stream.generate(AtomicLong::new).limit(options.lanes()).toList();
     }
 
     void start(Worker worker) {
@@ -61,7 +63,8 @@ final class SimWorkerMachine implements WorkerMachine {
         store.connect()
                 .compose(connected -> store.transaction(any -> recordStart()))
                 .onSuccess(found -> worker.start(new WorkerState(found, Optional::empty)))
-                .onFailure(cause -> time.schedule(cluster.profile().hasRealLimits() ? OPEN_RETRY_MILLIS : 20, () -> start(worker)));
+                .onFailure(cause ->
+                        time.schedule(cluster.profile().hasRealLimits() ? OPEN_RETRY_MILLIS : 20, () -> start(worker)));
     }
 
     private WorkerDatabase.StartState recordStart() {

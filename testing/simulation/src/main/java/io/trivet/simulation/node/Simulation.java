@@ -97,16 +97,20 @@ public final class Simulation {
 
     /** This check comes before the final reads, because a read would make a leader notice a forgotten intent. */
     private Optional<String> checkIntentsEnd() {
-        return awaitEnd(() -> cluster.invariants().anyIntent().map(intent -> "stuck: an intent remains after healing: " + intent));
+        return awaitEnd(() ->
+                cluster.invariants().anyIntent().map(intent -> "stuck: an intent remains after healing: " + intent));
     }
 
     private Optional<String> checkReplicasConverge() {
-        return awaitEnd(() -> new HealingCheck(cluster).differingReplicas().map(rows -> "replicas did not converge: " + rows));
+        return awaitEnd(
+                () -> new HealingCheck(cluster).differingReplicas().map(rows -> "replicas did not converge: " + rows));
     }
 
     /** Only the scrub finds some damage, and it rests for seconds between two pages. */
     private Optional<String> awaitEnd(Supplier<Optional<String>> problem) {
-        cluster.await(cluster.invariants().damage().isAllRepaired() ? 20_000 : 120_000, () -> problem.get().isEmpty());
+        cluster.await(
+                cluster.invariants().damage().isAllRepaired() ? 20_000 : 120_000,
+                () -> problem.get().isEmpty());
         return cluster.invariants().violation().or(problem);
     }
 }

@@ -53,7 +53,8 @@ final class WatchedExpiryCheck {
 
     private void watch(String prefix) {
         cluster.pickGateway(random)
-                .process().watches()
+                .process()
+                .watches()
                 .watch(new WatchFilter(Bytes.utf8(prefix), false), Optional.empty(), event -> {
                     reset |= event instanceof WatchEvent.Reset || event instanceof WatchEvent.Gap;
                     if (event instanceof WatchEvent.Changed changed) {
@@ -103,9 +104,7 @@ final class WatchedExpiryCheck {
         if (cluster.counters().lanesLost > lanesLostBefore) {
             return;
         }
-        if (cluster.newestChosenRow(key)
-                .filter(row -> !row.isTombstone())
-                .isPresent()) {
+        if (cluster.newestChosenRow(key).filter(row -> !row.isTombstone()).isPresent()) {
             cluster.invariants().report("watch: " + key + " still exists a second after its expiry");
         } else if (!reported.contains(key)) {
             unreported.add(key);

@@ -51,7 +51,8 @@ final class Workloads {
         cluster.await(120_000, backups::isDone);
         return cluster.invariants()
                 .violation()
-                .or(() -> Optional.of("stuck: no backup completes after healing").filter(text -> !backups.isDone()));
+                .or(() ->
+                        Optional.of("stuck: no backup completes after healing").filter(text -> !backups.isDone()));
     }
 
     /** Call this after the check of the history, because these writes have no numbers in it. */
@@ -64,6 +65,9 @@ final class Workloads {
         WatchedExpiryCheck check = new WatchedExpiryCheck(cluster, random.fork());
         check.start();
         cluster.runUntil(cluster.time().now() + WatchedExpiryCheck.DURATION_MILLIS, () -> false);
-        return cluster.invariants().violation().or(check::violation).or(new QuietPrefixCheck(cluster, random.fork())::run);
+        return cluster.invariants()
+                .violation()
+                .or(check::violation)
+                .or(new QuietPrefixCheck(cluster, random.fork())::run);
     }
 }

@@ -78,7 +78,8 @@ final class WrongClocks {
         }
         // A purge needs all replicas, and a worker that is gone for good may still be one.
         if (cluster.profile().settings().times().retention().purgeGraceMillis() < MINUTE
-                && cluster.map().workersWithReplicas().stream().allMatch(number -> cluster.worker(number).isPresent())) {
+                && cluster.map().workersWithReplicas().stream()
+                        .allMatch(number -> cluster.worker(number).isPresent())) {
             require(
                     "a purge",
                     () -> IntStream.range(keys, 2 * keys).mapToObj(cluster::key).allMatch(this::isPurged));

@@ -27,11 +27,13 @@ public record RunOptions(
             new RunOptions(200, false, false, false, false, false, false, false, false, false);
 
     public RunOptions withWatchers() {
-        return new RunOptions(operations, true, backedUp, transactions, undo, sites, upgrades, healing, traced, digested);
+        return new RunOptions(
+                operations, true, backedUp, transactions, undo, sites, upgrades, healing, traced, digested);
     }
 
     public RunOptions withBackups() {
-        return new RunOptions(operations, watched, true, transactions, undo, sites, upgrades, healing, traced, digested);
+        return new RunOptions(
+                operations, watched, true, transactions, undo, sites, upgrades, healing, traced, digested);
     }
 
     public RunOptions withSites() {
@@ -40,7 +42,8 @@ public record RunOptions(
     }
 
     public RunOptions withUpgrades() {
-        return new RunOptions(operations, watched, backedUp, transactions, undo, sites, true, healing, traced, digested);
+        return new RunOptions(
+                operations, watched, backedUp, transactions, undo, sites, true, healing, traced, digested);
     }
 
     public RunOptions withTrace() {
@@ -49,6 +52,7 @@ public record RunOptions(
     }
 
     public RunOptions withDigest() {
-        return new RunOptions(operations, watched, backedUp, transactions, undo, sites, upgrades, healing, traced, true);
+        return new RunOptions(
+                operations, watched, backedUp, transactions, undo, sites, upgrades, healing, traced, true);
     }
 }

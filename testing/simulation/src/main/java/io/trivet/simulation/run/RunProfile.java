@@ -99,7 +99,12 @@ public record RunProfile(
                 new Load(operations, random.between(3, 5), random.between(100, 400), random.oneIn(4), random.below(4));
         Faults faults = new Faults(random.between(700, 3_000), 0, 0, false);
         return new RunProfile(
-                Kind.HEALING, shape, new Network(0, 0, 0, random.between(1, 3)), faults, load, ConsensusSettings.DEFAULT);
+                Kind.HEALING,
+                shape,
+                new Network(0, 0, 0, random.between(1, 3)),
+                faults,
+                load,
+                ConsensusSettings.DEFAULT);
     }
 
     private static Faults faults(Kind kind, SeededRandom random) {

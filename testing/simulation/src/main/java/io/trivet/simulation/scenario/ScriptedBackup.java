@@ -1,8 +1,8 @@
 package io.trivet.simulation.scenario;
 
 import io.trivet.core.backup.BackupDriver;
-import io.trivet.core.backup.BackupRequest.Step;
 import io.trivet.core.backup.BackupRequest;
+import io.trivet.core.backup.BackupRequest.Step;
 import io.trivet.core.backup.BackupRequestHandler;
 import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.backup.BackupSettings;

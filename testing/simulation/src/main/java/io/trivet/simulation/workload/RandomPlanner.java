@@ -45,7 +45,8 @@ public final class RandomPlanner {
     /** All partitions start on the map voters. */
     public ClusterMap firstMap(List<WorkerInfo> all, PartitionConfig mapVoters) {
         WorkerSet voters = mapVoters.voters();
-        List<ClusterMap.Assignment> partitions = IntStream.range(0, cluster.profile().shape().partitions())
+        List<ClusterMap.Assignment> partitions = IntStream.range(
+                        0, cluster.profile().shape().partitions())
                 .mapToObj(p -> new ClusterMap.Assignment(PartitionConfig.of(0, voters), voters.get(p % voters.size())))
                 .toList();
         UUID id = new UUID(random.nextLong(), random.nextLong());
@@ -108,8 +109,7 @@ public final class RandomPlanner {
 
     /** Such a change never completes and blocks anti-entropy meanwhile. The real planner detects this too. */
     private boolean waitsForRetiredWorker(PartitionConfig config) {
-        return config.joiningReplicas().stream()
-                .anyMatch(workers::isRetired);
+        return config.joiningReplicas().stream().anyMatch(workers::isRetired);
     }
 
     /** Usually replaces one voter that is down by a worker that is up. Sometimes replaces two, or changes the size. */
@@ -120,8 +120,7 @@ public final class RandomPlanner {
             WorkerSet taken = target.union(config.replicas());
             int[] others = map.workers().stream()
                     .mapToInt(WorkerInfo::number)
-                    .filter(number ->
-                            !taken.contains(number) && !workers.isRetired(number))
+                    .filter(number -> !taken.contains(number) && !workers.isRetired(number))
                     .toArray();
             boolean out = target.size() > 3 || !random.oneIn(8);
             boolean in = others.length > 0 && (target.size() < 3 || !random.oneIn(8));

@@ -129,7 +129,9 @@ public abstract class TestedCluster {
 
     public void countMap(ClusterMap newest) {
         counters.maps++;
-        counters.configs = newest.partitions().stream().mapToLong(each -> each.config().epoch()).sum();
+        counters.configs = newest.partitions().stream()
+                .mapToLong(each -> each.config().epoch())
+                .sum();
     }
 
     public void heal() {

@@ -60,8 +60,7 @@ public final class NodeDirectory {
      * @param avoid nodes to return only if no other node is as healthy
      */
     public RemoteNode choose(String key, Collection<RemoteNode> avoid) {
-        RemoteNode leader =
-                key == null || leaders.length == 0 ? null : leaders[partitionOf(key)];
+        RemoteNode leader = key == null || leaders.length == 0 ? null : leaders[partitionOf(key)];
         if (leader != null && leader.isReady() && !avoid.contains(leader)) {
             return leader;
         }
