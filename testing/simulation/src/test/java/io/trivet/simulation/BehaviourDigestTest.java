@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("e6b408eec8105d59", digest("--seeds", "32"));
+        assertEquals("35f672b67e3f679a", digest("--seeds", "32"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("dda32ef57fee3b7f", digest("--seeds", "10", "--watch"));
+        assertEquals("460b4dd225f1a3aa", digest("--seeds", "10", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("080218650bbb3734", digest("--seeds", "5", "--transactions"));
+        assertEquals("c4ef611a6fd3d7ac", digest("--seeds", "5", "--transactions"));
     }
 }

@@ -2,9 +2,6 @@ package io.trivet.simulation.mutant;
 
 import static io.trivet.simulation.mutant.SourcePatch.in;
 
-import io.trivet.core.consensus.protocol.OperationOutcome;
-import io.trivet.core.data.KeyState;
-import io.trivet.core.data.Row;
 import io.trivet.simulation.scenario.Scenario;
 import java.util.List;
 

@@ -2,9 +2,7 @@ package io.trivet.simulation.mutant;
 
 import static io.trivet.simulation.mutant.SourcePatch.in;
 
-import io.trivet.core.consensus.key.KeyLearner;
 import io.trivet.simulation.scenario.Scenario;
-import io.vertx.core.Future;
 import java.util.List;
 
 /** Bugs in how leaders learn, repair, confirm, renew their ballot and purge. */

@@ -3,7 +3,6 @@ package io.trivet.simulation.mutant;
 import static io.trivet.simulation.mutant.SourcePatch.in;
 
 import io.trivet.simulation.scenario.Scenario;
-import io.vertx.core.Future;
 import java.util.List;
 
 /** Bugs in how replicas promise, store, join and leave. */

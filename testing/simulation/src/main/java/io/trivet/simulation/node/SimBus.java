@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 
 /**
- * Models the event bus. Each direction between two machines can be cut. With the real time limits, it keeps its messages
- * in order. The other runs also lose, delay and reorder requests and responses, as broken connections and relays can.
+ * Models the event bus. Each direction between two machines can be cut. With the real time limits, it keeps its
+ * messages in order. The other runs also lose, delay and reorder requests and responses, as broken connections can.
  */
 final class SimBus {
     /** TCP delivers the messages of a short cut late. A longer cut closes the connection, which loses them. */
@@ -137,7 +137,7 @@ final class SimBus {
 
         private void deliver(Port to, String address, Buffer body) {
             byte[] bytes = body.getBytes();
-            cluster.digest().addMessage(machine, to.machine, bytes);
+            cluster.digest().addMessage(machine, to.machine);
             Runnable arrive = () -> to.handlers.get(address).handle(Buffer.buffer(bytes));
             if (cluster.profile().hasRealLimits() || !carriesRequests(to, address)) {
                 transmit(to, arrive);

@@ -144,6 +144,7 @@ final class SimNode implements ClientGateway {
      */
     private void onCommit(SimDatabase target, ReplicaStorage.Write write, ReplicaStorage.CommitResult result) {
         cluster.trace().add(() -> name + " commits " + CheckingListener.describeCommit(write, result));
+        cluster.digest().addCommit(index, write, result);
         if (write.clearRows()) {
             cluster.counters().wipes++;
         }

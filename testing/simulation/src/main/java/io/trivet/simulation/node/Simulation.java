@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Runs one seed: starts a cluster, injects faults under load, heals it and checks the result. The time limits are short,
- * so that many elections, repairs and purges fit into one run.
+ * Runs one seed: starts a cluster, injects faults under load, heals it and checks the result. The time limits are
+ * short, so that many elections, repairs and purges fit into one run.
  */
 public final class Simulation {
     private static final int BOOTSTRAP_LIMIT_MILLIS = 20_000;

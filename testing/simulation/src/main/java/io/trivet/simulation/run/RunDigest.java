@@ -3,7 +3,6 @@ package io.trivet.simulation.run;
 import io.trivet.api.impl.KeyHash;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.ByteWriter;
-import io.trivet.core.data.Bytes;
 import io.trivet.core.data.RowDigest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.watch.Change;
@@ -11,8 +10,8 @@ import io.trivet.fixture.VirtualTime;
 import java.util.function.Consumer;
 
 /**
- * Hashes the messages, commits and client results of one run into 64 bits. Only times, addresses and wire bytes count,
- * so renaming a class or rewording a message leaves the digest unchanged.
+ * Hashes the messages, commits and client results of one run into 64 bits. Only times, addresses and stored bytes
+ * count, so renaming a class or rewording a message leaves the digest unchanged.
  */
 public final class RunDigest {
     private enum Event {
@@ -73,8 +72,9 @@ public final class RunDigest {
         });
     }
 
-    public void addMessage(int from, int to, byte[] body) {
-        add(Event.MESSAGE, from, to, out -> out.writeBytes(Bytes.of(body)));
+    /** Leaves out the body, because it can contain texts and the name of the release. */
+    public void addMessage(int from, int to) {
+        add(Event.MESSAGE, from, to, out -> {});
     }
 
     public long finish(boolean violated) {
