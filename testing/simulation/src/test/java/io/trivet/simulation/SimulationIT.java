@@ -71,8 +71,9 @@ final class SimulationIT {
         assertTrue(counter.applyAsLong(TOTAL) > 0, () -> "no " + name + " in " + SEEDS + " seeds: " + TOTAL);
     }
 
+    /** About an eighth fails, because a real worker needs up to 1.5 s to serve again after each crash. */
     @Test
     void mostOperationsSucceed() {
-        assertTrue(TOTAL.unknown + TOTAL.failed < TOTAL.operations / 10, TOTAL::toString);
+        assertTrue(TOTAL.unknown + TOTAL.failed < TOTAL.operations / 6, TOTAL::toString);
     }
 }

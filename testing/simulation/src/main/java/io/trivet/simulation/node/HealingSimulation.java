@@ -58,7 +58,8 @@ public final class HealingSimulation {
     /** Every second run has transactions. Watches, backups and histories join at random. */
     private RunOptions drawWorkloads(RunOptions given) {
         boolean transactions = random.oneIn(2);
-        boolean undo = transactions && random.oneIn(2);
+        // The check of histories would not know the writes of a long outage.
+        boolean undo = transactions && random.oneIn(2) && kind != Kind.LONG_OUTAGE;
         boolean watched = random.oneIn(3);
         boolean backedUp = random.oneIn(3);
         return new RunOptions(
