@@ -4,6 +4,7 @@ import io.trivet.simulation.mutant.Mutant;
 import java.io.PrintWriter;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -82,9 +83,9 @@ public final class SimulateCommand implements Callable<Integer> {
         if (options.seeds.isPresent() && options.minutes.isPresent()) {
             throw new ParameterException(spec.commandLine(), "Use either --seeds or --minutes, not both");
         }
-        if (options.healing
-                && (options.watch || options.runOptions().backedUp() || options.sites || options.upgrades)) {
-            throw new ParameterException(spec.commandLine(), "With --healing, the seed chooses the workload");
+        boolean hasWorkload = options.watch || options.runOptions().backedUp();
+        if (Stream.of(hasWorkload, options.healing, options.sites, options.upgrades).filter(given -> given).count() > 1) {
+            throw new ParameterException(spec.commandLine(), "--healing, --sites and --upgrades each have their own workload, and take no other");
         }
         if (options.mutant.isPresent() && options.mutants().isEmpty()) {
             throw new ParameterException(

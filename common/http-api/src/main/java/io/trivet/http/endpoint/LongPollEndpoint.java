@@ -31,6 +31,8 @@ import java.util.function.Supplier;
 /**
  * Adds long polling to the read of a key or a lock. With {@code ?wait=30s}, the response is held back until the key
  * changes or the time is up.
+ *
+ * @param read performs a normal read
  */
 public record LongPollEndpoint(
         Endpoint read,
@@ -40,9 +42,6 @@ public record LongPollEndpoint(
         Scheduler scheduler)
         implements Endpoint {
 
-    /**
-     * @param read performs a normal read
-     */
     @Override
     public Future<ApiResponse> serve(ApiRequest request) {
         return request.query().get(WAIT).isPresent() ? await(request) : read.serve(request);

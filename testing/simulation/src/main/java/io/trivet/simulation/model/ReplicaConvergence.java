@@ -15,7 +15,7 @@ import java.util.TreeMap;
  */
 public final class ReplicaConvergence {
     private static final int COMPARE_INTERVAL_MILLIS = 20;
-    /** Real workers start elections for leaderless partitions. In the simulation, this class does. */
+    /** Real workers start elections for leaderless partitions. For the models, this class does. */
     private static final int ELECTION_INTERVAL_MILLIS = 500;
 
     private final SimCluster cluster;

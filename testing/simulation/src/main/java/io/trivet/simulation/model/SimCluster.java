@@ -38,8 +38,8 @@ public final class SimCluster extends TestedCluster {
     private final List<SimGateway> gateways = new ArrayList<>();
     private final SeededRandom latencyRandom;
 
-    public SimCluster(SimWorld world, SeededRandom random, RunProfile profile, boolean withTransactions) {
-        super(world.time(), profile, world.trace(), world.counters(), withTransactions);
+    public SimCluster(SimWorld world, SeededRandom random, RunProfile profile) {
+        super(world.time(), profile, world.trace(), world.counters(), false);
         this.world = world;
         this.random = random;
         this.network = new SimNetwork(time(), random.fork(), profile.network());

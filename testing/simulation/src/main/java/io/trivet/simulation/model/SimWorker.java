@@ -33,6 +33,7 @@ public final class SimWorker {
         this.clock = cluster.newClock(cluster.random().below(20));
         database.onCommit((write, result) -> {
             cluster.trace().add(() -> this + " commits " + CheckingListener.describeCommit(write, result));
+            cluster.digest().addCommit(number, write, result);
             if (write.clearRows()) {
                 cluster.counters().wipes++;
             }

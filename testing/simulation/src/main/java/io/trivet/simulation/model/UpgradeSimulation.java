@@ -22,7 +22,7 @@ public final class UpgradeSimulation {
         this.random = new SeededRandom(seed);
         RunProfile drawn = RunProfile.of(random, options.operations());
         this.profile = random.oneIn(3) ? drawn.withoutFaults() : drawn;
-        this.cluster = new SimCluster(SimWorld.of(options), random.fork(), profile, false);
+        this.cluster = new SimCluster(SimWorld.of(options), random.fork(), profile);
         this.nemesis = new SimNemesis(cluster, random.fork());
         this.upgrade = new UpgradeWorkload(cluster, random.fork());
     }

@@ -50,6 +50,7 @@ final class NodeNemesis {
         repeat(
                 (cluster.profile().hasRealLimits() ? 1 : 2) * faults.faultIntervalMillis(),
                 () -> injectAny(pickVictim()));
+        repeat(5 * faults.faultIntervalMillis(), () -> backups.computeIfPresent(pickVictim(), NodeNemesis::backUpAgain));
         if (faults.forcedElections()) {
             repeat(kind == RunProfile.Kind.FAILOVERS ? 60 : 250, () -> inject(Fault.ELECTION, pickVictim()));
         }
@@ -61,7 +62,11 @@ final class NodeNemesis {
         }
     }
 
-    /** Each worker has its own view of the levels, because heartbeats can be late. */
+    /** A backup that is almost current is the hardest one to detect. */
+    private static SimDatabase.Snapshot backUpAgain(SimNode worker, SimDatabase.Snapshot earlier) {
+        return worker.database().orElseThrow().snapshot();
+    }
+
     void keepFillingDisks() {
         repeat(30, () -> inject(Fault.FILL_DISK, pickVictim()));
     }

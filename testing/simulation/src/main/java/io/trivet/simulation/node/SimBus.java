@@ -20,7 +20,7 @@ import java.util.concurrent.Executor;
 
 /**
  * Models the event bus. Each direction between two machines can be cut. With the real time limits, it keeps its
- * messages in order. The other runs also lose, delay and reorder requests and responses, as broken connections can.
+ * messages in order. The other runs also lose, repeat, delay and reorder requests and responses.
  */
 final class SimBus {
     /** TCP delivers the messages of a short cut late. A longer cut closes the connection, which loses them. */
@@ -143,14 +143,22 @@ final class SimBus {
                 transmit(to, arrive);
             } else if (isJoined()
                     && link(machine, to.machine).cutUntil <= cluster.time().now()) {
-                network.sendAtMostOnce(machine, to.machine, () -> to.time.deliver(arrive));
+                // A gateway relies on its operations arriving at most once. The requests among workers may be repeated.
+                if (hasLanes() && to.hasLanes()) {
+                    network.send(machine, to.machine, () -> to.time.deliver(arrive));
+                } else {
+                    network.sendAtMostOnce(machine, to.machine, () -> to.time.deliver(arrive));
+                }
             }
+        }
+
+        private boolean hasLanes() {
+            return handlers.containsKey(prefix + EventBusAddresses.laneEndpoint(0));
         }
 
         /** Lost heartbeats and pings would make the nodes probe each other, which would take most of a run's time. */
         private boolean carriesRequests(Port to, String address) {
-            boolean hasLanes = to.handlers.containsKey(to.prefix + EventBusAddresses.laneEndpoint(0));
-            return hasLanes ? address.contains("lane") : address.endsWith(EventBusAddresses.MAIN_ENDPOINT);
+            return to.hasLanes() ? address.contains("lane") : address.endsWith(EventBusAddresses.MAIN_ENDPOINT);
         }
 
         private void transmit(Port to, Runnable arrive) {

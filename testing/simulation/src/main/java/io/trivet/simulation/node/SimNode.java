@@ -88,7 +88,7 @@ final class SimNode implements ClientGateway {
         restart();
         if (restored) {
             replaceDisk();
-        } else if (!hadTwoProcesses) {
+        } else if (!hadTwoProcesses || !reason.contains("other process")) {
             cluster.invariants().report(name + " has exited with code " + code + ": " + reason);
         }
     }

@@ -92,9 +92,9 @@ final class WatchedExpiryCheck {
                     .boxed()
                     .flatMap(number -> cluster.worker(number).stream())
                     .toList();
-            SimNode successor = random.pick(voters);
-            for (SimNode voter : voters) {
-                voter.process().handOver(partition, successor);
+            int distance = random.between(1, voters.size() - 1);
+            for (int i = 0; i < voters.size(); i++) {
+                voters.get(i).process().handOver(partition, voters.get((i + distance) % voters.size()));
             }
         }
     }

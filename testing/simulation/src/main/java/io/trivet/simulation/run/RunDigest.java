@@ -31,7 +31,7 @@ public final class RunDigest {
         this.time = time;
     }
 
-    /** Hashing is off by default, because encoding every message slows a run down. */
+    /** Hashing is off by default, because it slows a run down. */
     public void enable() {
         enabled = true;
     }

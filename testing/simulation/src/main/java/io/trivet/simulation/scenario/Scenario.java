@@ -45,6 +45,7 @@ public enum Scenario {
     REMOVED_WITNESS(DamageScenarios::removedWitness),
     MANY_KEYS_IN_DOUBT(DamageScenarios::manyKeysInDoubt),
     REPLACED_PROCESS(StaleReadScenarios::replacedProcess),
+    COMMIT_ON_OLD_CONNECTION(StaleReadScenarios::commitOnOldConnection),
     RECONNECTED_LANE(StaleReadScenarios::reconnectedLane),
     RETRY_ON_FULL_DISKS(DiskScenarios::retryOnFullDisks),
     ACCEPT_BEFORE_PREPARE(ReplicaChangeScenarios::acceptBeforePrepare),

@@ -8,6 +8,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.simulation.world.SimStoreOptions;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -69,11 +70,12 @@ final class ScriptedDatabase {
 
         @Override
         public Future<CommitResult> commit(Write write) {
-            return fenced(() -> {
+            Supplier<CommitResult> apply = () -> {
                 CommitResult committed = rows.apply(write);
                 onCommit.accept(write, committed);
                 return committed;
-            });
+            };
+            return SimStoreOptions.defaults(1).fenceOnCommit() ? fenced(apply) : Future.succeededFuture(apply.get());
         }
 
         @Override

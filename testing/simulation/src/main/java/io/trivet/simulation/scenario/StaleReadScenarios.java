@@ -109,6 +109,31 @@ final class StaleReadScenarios {
         return confirmWithOldMemory(cluster, ScriptedWorker::reconnectWithLock);
     }
 
+    /**
+     * A leads. A new connection takes over B's database, and promises C's ballot. The old connection knows nothing of
+     * that promise, and must not commit A's next write.
+     */
+    static Optional<String> commitOnOldConnection() {
+        ScriptedCluster cluster = new ScriptedCluster();
+        cluster.leadAndPut(A, "k", "old");
+        LaneReplicas earlier = cluster.worker(B).replica();
+        LaneReplicas later = cluster.worker(B).startAnother();
+        cluster.worker(B).switchOver(later);
+        cluster.drop(ScriptedCluster.isolate(A));
+        cluster.lead(C);
+        cluster.worker(C).get("k");
+        cluster.run(50);
+        cluster.worker(B).switchOver(earlier);
+        cluster.drop(ScriptedCluster.isolate(C));
+        Future<OperationResponse> written = cluster.worker(A).put("k", "new");
+        cluster.run(10);
+        cluster.worker(B).switchOver(later);
+        cluster.drop(ScriptedCluster.isolate(A));
+        Future<OperationResponse> read = cluster.worker(C).get("k");
+        cluster.run(50);
+        return ScriptedWorker.isDone(written) ? checkStaleRead(written, read, "old") : cluster.violation();
+    }
+
     private static Optional<String> confirmWithOldMemory(ScriptedCluster cluster, Consumer<ScriptedWorker> raiseFence) {
         cluster.leadAndPut(A, "k", "old");
         LaneReplicas frozen = cluster.worker(B).replica();

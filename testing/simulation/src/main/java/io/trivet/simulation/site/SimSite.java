@@ -58,8 +58,7 @@ final class SimSite implements SimWorld.Site {
         this.cluster = new SimCluster(
                 run.world().forSite(this, random.below(MAX_CLOCK_OFFSET)),
                 random.fork(),
-                RunProfile.ofSite(random, replicated),
-                false);
+                RunProfile.ofSite(random, replicated));
         this.nemesis = new SimNemesis(cluster, random.fork());
         this.leaders = new ReplicaConvergence(cluster);
         cluster.trace().add(() -> cluster.profile() + " " + settings);

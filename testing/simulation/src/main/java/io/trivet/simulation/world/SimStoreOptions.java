@@ -48,6 +48,10 @@ public record SimStoreOptions(int lanes, int maxInFlight, int maxBatch, Set<Flaw
         return !has(Flaw.CONFIRMS_FROM_MEMORY);
     }
 
+    public boolean fenceOnCommit() {
+        return !has(Flaw.UNFENCED) && !has(Flaw.COMMITS_UNFENCED);
+    }
+
     int laneOf(int partition) {
         return EventBusAddresses.laneOf(partition, lanes);
     }
