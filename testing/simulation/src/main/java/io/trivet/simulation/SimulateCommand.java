@@ -84,8 +84,13 @@ public final class SimulateCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "Use either --seeds or --minutes, not both");
         }
         boolean hasWorkload = options.watch || options.runOptions().backedUp();
-        if (Stream.of(hasWorkload, options.healing, options.sites, options.upgrades).filter(given -> given).count() > 1) {
-            throw new ParameterException(spec.commandLine(), "--healing, --sites and --upgrades each have their own workload, and take no other");
+        if (Stream.of(hasWorkload, options.healing, options.sites, options.upgrades)
+                        .filter(given -> given)
+                        .count()
+                > 1) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--healing, --sites and --upgrades each have their own workload, and take no other");
         }
         if (options.mutant.isPresent() && options.mutants().isEmpty()) {
             throw new ParameterException(

@@ -69,8 +69,12 @@ final class ReplicaMutants {
             Mutant.of(
                     "R2: a restored database is not checked",
                     in("RestoredDatabaseCheck").replace("mismatch.isPresent()", "false")),
-            Mutant.of("R3: a lane reconnects without fencing", Scenario.COMMIT_ON_OLD_CONNECTION, storeWith("UNFENCED")),
-            Mutant.of("a replaced process can still commit", Scenario.COMMIT_ON_OLD_CONNECTION, storeWith("COMMITS_UNFENCED")),
+            Mutant.of(
+                    "R3: a lane reconnects without fencing", Scenario.COMMIT_ON_OLD_CONNECTION, storeWith("UNFENCED")),
+            Mutant.of(
+                    "a replaced process can still commit",
+                    Scenario.COMMIT_ON_OLD_CONNECTION,
+                    storeWith("COMMITS_UNFENCED")),
             Mutant.of("a repair overwrites a newer row", storeWith("OVERWRITES")),
             Mutant.of(
                     "F11: a lane confirms from the memory of an earlier connection",

@@ -20,15 +20,21 @@ final class BackupWorkload {
 
     BackupWorkload(RunProfile profile, SeededRandom random) {
         this.random = random;
-        int slowdown = profile.hasRealLimits() ? SLOWDOWN : 1;
-        this.intervalMillis = slowdown * MAX_INTERVAL_MILLIS;
-        this.settings = new BackupSettings(
-                random.between(1, 3),
-                60 * slowdown,
-                random.between(10, 80),
-                random.between(5, 100),
-                10 * slowdown,
-                1_000 * slowdown);
+        this.intervalMillis = (profile.hasRealLimits() ? SLOWDOWN : 1) * MAX_INTERVAL_MILLIS;
+        BackupSettings quick =
+                new BackupSettings(random.between(1, 3), 60, random.between(10, 80), random.between(5, 100), 10, 1_000);
+        this.settings = profile.hasRealLimits() ? withRealTimes(quick.pageKeys()) : quick;
+    }
+
+    private static BackupSettings withRealTimes(int pageKeys) {
+        BackupSettings real = BackupSettings.DEFAULTS;
+        return new BackupSettings(
+                pageKeys,
+                real.requestTimeoutMillis(),
+                real.roundMillis(),
+                real.holdMillis(),
+                real.pauseMillis(),
+                real.patienceMillis());
     }
 
     void start(NodeCluster cluster) {

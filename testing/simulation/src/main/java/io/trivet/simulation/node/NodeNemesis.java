@@ -50,7 +50,9 @@ final class NodeNemesis {
         repeat(
                 (cluster.profile().hasRealLimits() ? 1 : 2) * faults.faultIntervalMillis(),
                 () -> injectAny(pickVictim()));
-        repeat(5 * faults.faultIntervalMillis(), () -> backups.computeIfPresent(pickVictim(), NodeNemesis::backUpAgain));
+        repeat(
+                5 * faults.faultIntervalMillis(),
+                () -> backups.computeIfPresent(pickVictim(), NodeNemesis::backUpAgain));
         if (faults.forcedElections()) {
             repeat(kind == RunProfile.Kind.FAILOVERS ? 60 : 250, () -> inject(Fault.ELECTION, pickVictim()));
         }

@@ -42,7 +42,7 @@ final class NodeSettings {
                 .put("STORAGE_THREADS", profile.shape().lanes())
                 .put("WORKER_CACHE_SIZE", "16KiB")
                 .put("REPLACE_AFTER", random.pick(List.of("5s", "5m")))
-                .put("PURGE_AFTER", random.pick(List.of("1s", "10m")));
+                .put("PURGE_AFTER", random.oneIn(2) && !profile.isSlow() ? "1s" : "10m");
         if (hasZones && random.oneIn(2)) {
             json.put("LEADER_ZONES", "zone1,zone0");
         }

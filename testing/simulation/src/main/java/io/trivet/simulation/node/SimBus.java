@@ -168,7 +168,9 @@ final class SimBus {
                 int slowdown = cluster.isHealed() ? 1 : cluster.profile().slowdown();
                 int latency =
                         slowdown * random.between(1, cluster.profile().network().maxLatencyMillis());
-                link.lastArrival = Math.max(link.lastArrival, Math.max(link.cutUntil, now) + latency);
+                long arrival = Math.max(link.cutUntil, now) + latency;
+                // In order, each message of a slow run would wait for the slowest one before it.
+                link.lastArrival = slowdown > 1 ? arrival : Math.max(link.lastArrival, arrival);
                 to.time.schedule(link.lastArrival - now, arrive);
             }
         }
