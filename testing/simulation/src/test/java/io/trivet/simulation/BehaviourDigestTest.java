@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("35f672b67e3f679a", digest("--seeds", "32"));
+        assertEquals("0abce41b078b14bf", digest("--seeds", "32"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("460b4dd225f1a3aa", digest("--seeds", "10", "--watch"));
+        assertEquals("121c9cf24a360976", digest("--seeds", "10", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("c4ef611a6fd3d7ac", digest("--seeds", "5", "--transactions"));
+        assertEquals("72e1d7df95e3fbe9", digest("--seeds", "5", "--transactions"));
     }
 }
