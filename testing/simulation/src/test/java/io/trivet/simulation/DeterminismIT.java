@@ -34,7 +34,7 @@ final class DeterminismIT {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
     void sameSeedSameTrace(long seed) {
         List<String> first = trace(seed);
-        trace(seed + 1_000);
+        Simulation.run(seed + 1_000, RunOptions.DEFAULT.withTrace());
         assertEquals(first, trace(seed));
     }
 
