@@ -54,12 +54,14 @@ final class SimulateCommandIT {
 
     @Test
     void replaysAViolationWithAFilteredTrace() {
-        run("--mutant", MUTANT);
+        // This bug shows late in a run, so the log of the nodes' start is only a small part of the trace.
+        String mutant = "F6: a restamp is abandoned halfway";
+        run("--mutant", mutant);
         String seed = lines().get(0).replaceAll("caught after +(\\d+) seeds.*", "$1");
-        assertEquals(1, run("--seed", seed, "--mutant", MUTANT));
+        assertEquals(1, run("--seed", seed, "--mutant", mutant));
         assertTrue(lastLine().startsWith("violation: invariant "), lastLine());
         List<String> filtered = lines();
-        assertEquals(1, run("--seed", seed, "--mutant", MUTANT, "--all"));
+        assertEquals(1, run("--seed", seed, "--mutant", mutant, "--all"));
         assertTrue(filtered.size() < lines().size() / 2, () -> filtered.size() + " of " + lines().size() + " lines");
         assertTrue(filtered.stream().anyMatch(line -> line.contains(" leads p")), filtered::toString);
     }
