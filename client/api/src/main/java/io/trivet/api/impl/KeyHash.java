@@ -3,6 +3,8 @@ package io.trivet.api.impl;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * Hashes keys with XXH64 and maps them to partitions. A client does that like the server, to call a key's leader.
@@ -44,7 +46,29 @@ public final class KeyHash {
         return avalanche(tail(bytes, stripesEnd, end, hash));
     }
 
-    /** Returns the key's partition. The hash space is split into {@code partitions} equal ranges. */
+    /**
+     * Returns the name of the key's group, such as {@code @42} for {@code orders/@42/items/7}. That is the first folder
+     * whose name starts with {@code @}. A folder ends with a slash, so a longer key has the same group.
+     */
+    public static Optional<byte[]> groupOf(byte[] key) {
+        int start = 0;
+        for (int at = 0; at < key.length; at++) {
+            if (key[at] == '/') {
+                if (key[start] == '@') {
+                    return Optional.of(Arrays.copyOfRange(key, start, at));
+                }
+                start = at + 1;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the key's partition. If the cluster has groups, only the name of the key's group is hashed. */
+    public static int partition(byte[] key, int partitions, boolean hasGroups) {
+        return partition(hasGroups ? groupOf(key).orElse(key) : key, partitions);
+    }
+
+    /** Hashes all bytes of the key. The hash space is split into {@code partitions} equal ranges. */
     public static int partition(byte[] key, int partitions) {
         if (partitions <= 0) {
             throw new IllegalArgumentException("the partition count must be positive: " + partitions);

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -50,6 +51,8 @@ public record ClusterMap(
      * @param nextWorkerNumber for the next new worker. Numbers are never reused, because ballots contain them.
      * @param recoveredInVersion the version of the last recovery from quorum loss, or {@link #NEVER_RECOVERED}. It is
      *     never cleared, so that a missing write can be explained years later.
+     * @param hasGroups whether the keys of a {@linkplain KeyHash#groupOf group} share a partition. It is fixed at
+     *     bootstrap, because a change would move stored keys.
      */
     public record Header(
             int clusterVersion,
@@ -57,7 +60,8 @@ public record ClusterMap(
             long version,
             ClusterPolicy policy,
             int nextWorkerNumber,
-            long recoveredInVersion) {
+            long recoveredInVersion,
+            boolean hasGroups) {
         public Header {
             require(clusterVersion > 0 && version > 0, "the versions must be positive");
             require(
@@ -66,10 +70,11 @@ public record ClusterMap(
             require(
                     recoveredInVersion >= NEVER_RECOVERED && recoveredInVersion <= version,
                     "the recovery version must be between 0 and the map version");
+            require(!hasGroups || clusterVersion >= Release.FOURTH_CLUSTER_VERSION, "groups need cluster version 4");
         }
     }
 
-    /** Creates the first map of a new cluster, which gets the highest cluster version of this release. */
+    /** Creates the first map of a new cluster, which gets groups and the highest cluster version of this release. */
     public static ClusterMap initial(
             UUID clusterId,
             int replicationFactor,
@@ -79,7 +84,8 @@ public record ClusterMap(
         int nextWorkerNumber =
                 workers.stream().mapToInt(WorkerInfo::number).max().orElse(-1) + 1;
         ClusterPolicy policy = ClusterPolicy.of(replicationFactor);
-        Header header = new Header(Release.OWN.highest(), clusterId, 1, policy, nextWorkerNumber, NEVER_RECOVERED);
+        Header header =
+                new Header(Release.OWN.highest(), clusterId, 1, policy, nextWorkerNumber, NEVER_RECOVERED, true);
         return new ClusterMap(header, workers, partitions, mapVoters, StoredUsers.NONE);
     }
 
@@ -152,8 +158,19 @@ public record ClusterMap(
                 : partitions.get(partition).config();
     }
 
+    /** False if the cluster was bootstrapped before release 1.3. */
+    public boolean hasGroups() {
+        return header.hasGroups;
+    }
+
     public int partitionOf(byte[] key) {
-        return KeyHash.partition(key, partitions.size());
+        return KeyHash.partition(key, partitions.size(), hasGroups());
+    }
+
+    /** Returns the partition of all keys with this prefix, or empty unless the prefix lies within a group. */
+    public OptionalInt partitionOfPrefix(byte[] prefix) {
+        boolean isInGroup = hasGroups() && KeyHash.groupOf(prefix).isPresent();
+        return isInGroup ? OptionalInt.of(partitionOf(prefix)) : OptionalInt.empty();
     }
 
     public Optional<WorkerInfo> worker(int number) {

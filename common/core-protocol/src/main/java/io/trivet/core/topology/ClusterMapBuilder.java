@@ -87,7 +87,13 @@ public final class ClusterMapBuilder {
 
     public ClusterMap build() {
         ClusterMap.Header header = new ClusterMap.Header(
-                clusterVersion, base.clusterId(), base.version() + 1, policy, nextWorkerNumber, recoveredInVersion);
+                clusterVersion,
+                base.clusterId(),
+                base.version() + 1,
+                policy,
+                nextWorkerNumber,
+                recoveredInVersion,
+                base.hasGroups());
         return new ClusterMap(header, List.copyOf(workers.values()), partitions, mapVoters, users);
     }
 

@@ -2,6 +2,7 @@ package io.trivet.core.topology;
 
 import static io.trivet.core.data.ByteReader.malformed;
 import static io.trivet.core.data.ByteReader.require;
+import static io.trivet.core.format.Formats.BOOLEAN;
 import static io.trivet.core.format.Formats.ID;
 import static io.trivet.core.format.Formats.LONG;
 import static io.trivet.core.format.Formats.TEXT;
@@ -89,6 +90,9 @@ public final class ClusterMapCodec {
         out.writeList(header.policy().leaderZones(), ByteWriter::writeString);
         out.writeVarint(header.nextWorkerNumber());
         out.writeVarint(header.recoveredInVersion());
+        if (header.clusterVersion() >= Release.FOURTH_CLUSTER_VERSION) {
+            BOOLEAN.write(out, header.hasGroups());
+        }
     }
 
     private static ClusterMap.Header readHeader(ByteReader in, Release reader) {
@@ -102,7 +106,8 @@ public final class ClusterMapCodec {
                 NON_NEGATIVE.read(in),
                 new ClusterPolicy(in.readVarint(Integer.MAX_VALUE), in.readList(1, ByteReader::readString)),
                 in.readVarint(WorkerSet.CONTROLLER_BIT),
-                NON_NEGATIVE.read(in));
+                NON_NEGATIVE.read(in),
+                clusterVersion >= Release.FOURTH_CLUSTER_VERSION && BOOLEAN.read(in));
     }
 
     public static byte[] encodeDiff(ClusterMapDiff diff) {

@@ -52,7 +52,8 @@ final class SampleClusterMaps {
                         new ClusterPolicy(
                                 1 + random.nextInt(5), List.of("east", "west").subList(0, random.nextInt(3))),
                         workers * step + random.nextInt(10),
-                        random.nextBoolean() ? ClusterMap.NEVER_RECOVERED : 1 + random.nextLong(version)),
+                        random.nextBoolean() ? ClusterMap.NEVER_RECOVERED : 1 + random.nextLong(version),
+                        false),
                 known,
                 partitions,
                 randomConfig(random, workers, step),
