@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.api.impl.KeyHash;
 import java.math.BigInteger;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,5 +113,36 @@ class KeyHashTest {
             bytes[i] = (byte) (i * 131 + 7);
         }
         return bytes;
+    }
+
+    private static Optional<String> groupOf(String key) {
+        return KeyHash.groupOf(key.getBytes(UTF_8)).map(name -> new String(name, UTF_8));
+    }
+
+    @Test
+    void theGroupIsTheFirstFolderThatStartsWithAnAtSign() {
+        for (String key : List.of("@42/", "@42/a", "/@42/a", "orders/@42/items/7", "a//@42/@43/b", "a@b/@42/c")) {
+            assertEquals(Optional.of("@42"), groupOf(key), key);
+        }
+        assertEquals(Optional.of("@"), groupOf("a/@/@42/b"));
+        for (String key : List.of("", "/", "@", "@42", "orders/@42", "ann@example.com/name", "a:@42/b")) {
+            assertEquals(Optional.empty(), groupOf(key), key);
+        }
+    }
+
+    /** Lists and watches ask only the partition of their prefix. The keys include internal ones, with 0xFF. */
+    @Test
+    void aKeyIsInTheGroupOfEachOfItsPrefixes() {
+        byte[] alphabet = {'@', '/', 'a', 0, (byte) 0xFF};
+        Random random = new Random(1);
+        for (int i = 0; i < 5_000; i++) {
+            byte[] key = new byte[10];
+            for (int at = 0; at < key.length; at++) {
+                key[at] = alphabet[random.nextInt(alphabet.length)];
+            }
+            KeyHash.groupOf(Arrays.copyOf(key, random.nextInt(key.length)))
+                    .ifPresent(name -> assertEquals(KeyHash.partition(name, 999), KeyHash.partition(key, 999, true)));
+            assertEquals(KeyHash.partition(key, 999), KeyHash.partition(key, 999, false));
+        }
     }
 }

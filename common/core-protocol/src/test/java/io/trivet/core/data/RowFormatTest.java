@@ -138,6 +138,17 @@ final class RowFormatTest {
         file.verify();
     }
 
+    @Test
+    void partitionsOfGroups() throws IOException {
+        SampleFile file = new SampleFile(4, "hashes");
+        for (String key : List.of("orders/@42/items/7", "@42/", "@42/@43/a", "orders/@42", "@/a", "a@42/b")) {
+            byte[] bytes = Bytes.utf8(key).array();
+            file.addResult("with-groups." + key, KeyHash.partition(bytes, 1_000, true));
+            file.addResult("without-groups." + key, KeyHash.partition(bytes, 1_000, false));
+        }
+        file.verify();
+    }
+
     private static String digest(Bytes key, Row row, long seed) {
         return Long.toHexString(RowDigest.of(key, row, seed));
     }

@@ -49,6 +49,22 @@ final class ClusterMapFormatTest {
         assertEquals(map.users(), later.applyTo(map).orElseThrow().users());
     }
 
+    @Test
+    void mapsWithAndWithoutGroups() throws IOException {
+        SampleFile file = new SampleFile(4, "cluster-maps");
+        ClusterMap upgraded = FIRST_MAP.nextVersion().raiseClusterVersion(4).build();
+        ClusterMap.Header header = new ClusterMap.Header(4, upgraded.clusterId(), 1, upgraded.policy(), 4, 0, true);
+        ClusterMap grouped = new ClusterMap(
+                header, upgraded.workers(), upgraded.partitions(), upgraded.mapVoters(), upgraded.users());
+        file.add(STORED, "stored.upgraded", upgraded);
+        file.add(STORED, "stored.groups", grouped);
+        file.add(
+                published(next -> ClusterMapCodec.encodeUpdate(ClusterMapDiff.between(FIRST_MAP, next))),
+                "published.upgraded",
+                upgraded);
+        file.verify();
+    }
+
     private static SampleFormat<ClusterMap> published(Function<ClusterMap, byte[]> encode) {
         return SampleFormat.ofArrays(
                 encode,
