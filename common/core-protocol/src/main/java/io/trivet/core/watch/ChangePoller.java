@@ -7,6 +7,7 @@ import io.trivet.core.watch.ChangePoll.PartitionPosition;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Produces the live stream that all watchers of a gateway share. It keeps one long poll open to every lane that leads a
- * partition, and follows leader changes. It stores only positions, not changes.
+ * watched partition, and follows leader changes. It stores only positions, not changes.
  */
 final class ChangePoller {
     static final long REFRESH_INTERVAL_MILLIS = 100;
@@ -34,6 +35,7 @@ final class ChangePoller {
     private final Runnable onCovered;
     private final Map<Integer, WatchPosition> positions = new TreeMap<>();
     private final Map<String, OpenPoll> openPolls = new HashMap<>();
+    private final BitSet watchedPartitions = new BitSet();
     private boolean includeValues;
     private PrefixSet prefixes = PrefixSet.EMPTY;
     private boolean mustSendPrefixes;
@@ -59,6 +61,20 @@ final class ChangePoller {
 
     Map<Integer, WatchPosition> positions() {
         return positions;
+    }
+
+    /** Returns whether the scope has a new partition. The next refresh polls that partition. */
+    boolean addScope(WatchScope scope) {
+        boolean isNew = watchedPartitions.nextClearBit(scope.from()) < scope.to();
+        watchedPartitions.set(scope.from(), scope.to());
+        return isNew;
+    }
+
+    /** Forgets the positions of all other partitions. Otherwise a later watcher would get their old changes. */
+    void setScopes(Stream<WatchScope> scopes) {
+        watchedPartitions.clear();
+        scopes.forEach(this::addScope);
+        positions.keySet().removeIf(partition -> !watchedPartitions.get(partition));
     }
 
     void setIncludeValues(boolean wanted) {
@@ -121,15 +137,14 @@ final class ChangePoller {
     /** Forgets all positions and ignores outstanding responses. The next refresh starts from the present. */
     void stop() {
         openPolls.clear();
-        positions.clear();
+        setScopes(Stream.empty());
     }
 
     /** Adjusts the open polls to the current leaders. The hub calls this on every tick. */
     void refresh() {
         Map<String, List<Integer>> byLane = new TreeMap<>();
         int partitions = source.map().map(map -> map.partitions().size()).orElse(0);
-        for (int i = 0; i < partitions; i++) {
-            int partition = i;
+        for (int partition : watchedPartitions.get(0, partitions).stream().toArray()) {
             source.leaderAddress(partition)
                     .ifPresent(address -> byLane.computeIfAbsent(address, a -> new ArrayList<>())
                             .add(partition));
@@ -182,7 +197,8 @@ final class ChangePoller {
     /** Passes changes on only if they continue exactly from the known position. */
     private void deliver(PartitionChanges changes) {
         WatchPosition known = positions.getOrDefault(changes.partition(), WatchPosition.NONE);
-        if (changes.from().equals(known)
+        if (watchedPartitions.get(changes.partition())
+                && changes.from().equals(known)
                 && (known.equals(WatchPosition.NONE) || changes.to().isAbove(known))) {
             positions.put(changes.partition(), changes.to());
             listener.accept(changes);

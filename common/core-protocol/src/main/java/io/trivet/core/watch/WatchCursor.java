@@ -15,18 +15,21 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
 /**
- * A watcher's position in all partitions. Clients see it as an opaque event id, with which they can resume at any
- * gateway. Gateways store no cursors.
+ * A watcher's position in the partitions of its {@link WatchScope}. Clients see it as an opaque event id, with which
+ * they can resume at any gateway. Gateways store no cursors.
  *
  * @param clusterTag differs between clusters, and changes with each recovery from quorum loss
  * @param partitions the number of partitions in the cluster
- * @param positions by partition; either complete or empty
+ * @param positions by partition; of all partitions, of the one partition of a group, or empty
  */
 public record WatchCursor(int clusterTag, int partitions, Map<Integer, WatchPosition> positions) {
     /** A longer id would not fit into a request header. Such streams have no ids and cannot be resumed. */
     private static final int MAX_ID_LENGTH = 8_000;
 
     private static final byte FORMAT = 1;
+    /** The number of the only partition follows the header. */
+    private static final byte GROUP_FORMAT = 2;
+
     private static final int HEADER_BYTES = 1 + 2 * Integer.BYTES;
     private static final int POSITION_BYTES = 2 * Long.BYTES;
     private static final int MAX_PARTITIONS = 1 << 16;
@@ -41,9 +44,7 @@ public record WatchCursor(int clusterTag, int partitions, Map<Integer, WatchPosi
 
     /** A watcher whose cursor does not belong to the current map cannot resume, and gets a reset. */
     boolean belongsTo(ClusterMap map) {
-        return isComplete()
-                && clusterTag == tagOf(map)
-                && partitions == map.partitions().size();
+        return clusterTag == tagOf(map) && partitions == map.partitions().size();
     }
 
     /** A recovery changes the tag, because older cursors may cover changes that were lost. */
@@ -51,20 +52,27 @@ public record WatchCursor(int clusterTag, int partitions, Map<Integer, WatchPosi
         return map.clusterId().hashCode() ^ Long.hashCode(map.recoveredInVersion());
     }
 
-    /** Returns the event id, or an empty string if it would be too long or a partition has no position. */
+    /** Returns the event id, or an empty string if it would be too long or positions are missing. */
     String encode() {
-        if (!isComplete() || partitions > MAX_PARTITIONS) {
+        if (!isComplete() && positions.size() != 1 || partitions > MAX_PARTITIONS) {
             return "";
         }
-        ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + POSITION_BYTES * partitions)
-                .put(FORMAT)
+        ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + bodyBytes(!isComplete(), partitions))
+                .put(isComplete() ? FORMAT : GROUP_FORMAT)
                 .putInt(clusterTag)
                 .putInt(partitions);
+        if (!isComplete()) {
+            positions.keySet().forEach(bytes::putInt);
+        }
         // Grouping the ballots and the sequence numbers compresses better.
         positions.values().forEach(position -> bytes.putLong(position.ballot().bits()));
         positions.values().forEach(position -> bytes.putLong(position.sequence()));
         String text = Base64.getUrlEncoder().withoutPadding().encodeToString(deflate(bytes.array()));
         return text.length() > MAX_ID_LENGTH ? "" : text;
+    }
+
+    private static int bodyBytes(boolean isGroup, int partitions) {
+        return isGroup ? Integer.BYTES + POSITION_BYTES : POSITION_BYTES * partitions;
     }
 
     private static byte[] deflate(byte[] bytes) {
@@ -110,16 +118,20 @@ public record WatchCursor(int clusterTag, int partitions, Map<Integer, WatchPosi
         byte format = header.get();
         int clusterTag = header.getInt();
         int claimed = header.getInt();
-        if (format != FORMAT || claimed < 1 || claimed > MAX_PARTITIONS) {
+        boolean isGroup = format == GROUP_FORMAT;
+        if (format != FORMAT && !isGroup || claimed < 1 || claimed > MAX_PARTITIONS) {
             throw new DataFormatException("malformed header");
         }
         if (claimed != partitions) {
             return new WatchCursor(clusterTag, claimed, Map.of());
         }
         // The spare byte lets the inflater reach the end of its input and verify the checksum.
-        ByteBuffer in = inflate(inflater, POSITION_BYTES * partitions + 1);
-        if (!inflater.finished() || in.remaining() != POSITION_BYTES * partitions) {
+        ByteBuffer in = inflate(inflater, bodyBytes(isGroup, partitions) + 1);
+        if (!inflater.finished() || in.remaining() != bodyBytes(isGroup, partitions)) {
             throw new DataFormatException("wrong length");
+        }
+        if (isGroup) {
+            return new WatchCursor(clusterTag, partitions, Map.of(in.getInt(), position(in.getLong(), in.getLong())));
         }
         long[] ballots = new long[partitions];
         for (int partition = 0; partition < partitions; partition++) {

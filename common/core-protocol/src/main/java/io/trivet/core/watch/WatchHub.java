@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Manages all watchers of one gateway and passes the shared live stream on to them. Polling starts with the first
@@ -74,12 +76,17 @@ public final class WatchHub {
         if (closed || map.isEmpty() || watcherCount >= settings.maxWatchers()) {
             return Optional.empty();
         }
-        Optional<WatchCursor> usable = since.filter(cursor -> cursor.belongsTo(map.get()));
-        WatchSession session = new WatchSession(filter, listener, usable, since.isPresent() && usable.isEmpty());
+        WatchScope scope = WatchScope.of(filter, map.get());
+        Optional<WatchCursor> usable =
+                since.filter(cursor -> cursor.belongsTo(map.get()) && scope.isCompleteIn(cursor.positions()));
+        WatchSession session = new WatchSession(filter, scope, listener, usable, since.isPresent() && usable.isEmpty());
         sessions.computeIfAbsent(filter, first -> new LinkedHashSet<>()).add(session);
         watcherCount++;
         hasNewPrefix |= filter.isStream() && !poller.prefixes().matches(filter.prefix());
         updateIncludeValues();
+        if (poller.addScope(scope) && running) {
+            scheduler.runAtEndOfTurn(poller::refresh);
+        }
         start(map.get());
         poller.addKeys(filter.prefix());
         return Optional.of(new SessionSubscription(session, map.get()));
@@ -179,12 +186,15 @@ public final class WatchHub {
         }
     }
 
-    /** An unused prefix stays until the next renewal, because each new prefix costs the leaders a query. */
+    /** Unused prefixes and partitions stay until the next renewal, because a new prefix costs the leaders a query. */
     private void updatePrefixes() {
         if (scheduler.nowMillis() >= nextPrefixRenewalAt) {
             nextPrefixRenewalAt = scheduler.nowMillis() + PREFIX_RENEWAL_MILLIS;
             poller.sendPrefixes(watchedPrefixes());
             poller.setKeys(sessions.keySet().stream().map(WatchFilter::prefix));
+            if (watcherCount > 0) {
+                poller.setScopes(allSessions().stream().map(WatchSession::scope));
+            }
         } else if (hasNewPrefix) {
             poller.sendPrefixes(poller.prefixes().plus(watchedPrefixes()));
         }
@@ -246,54 +256,52 @@ public final class WatchHub {
         }
     }
 
-    private boolean hasAllPositions() {
-        return source.map().map(map -> map.partitions().size()).orElse(-1)
-                == poller.positions().size();
+    private boolean hasPositions(WatchSession session) {
+        return session.scope().isCompleteIn(poller.positions());
     }
 
     private void announceReady() {
-        if (!hasAllPositions()) {
-            return;
-        }
-        List<WatchSession> covered = coveredSessions();
-        List<WatchSession> due =
-                covered.stream().filter(WatchSession::canBeReady).toList();
-        if (!due.isEmpty()) {
-            String id = currentEventId();
+        List<WatchSession> covered =
+                coveredSessions().stream().filter(this::hasPositions).toList();
+        byScope(covered.stream().filter(WatchSession::canBeReady)).forEach((scope, due) -> {
+            String id = currentEventId(scope);
             due.forEach(session -> session.markReady(id));
-        }
+        });
         covered.stream().filter(session -> !session.isLive()).forEach(WatchSession::onTickWhileNotLive);
     }
 
     /** Sends the live position to the watchers that need it: as a checkpoint, or as a reset after a gap. */
     private void sendCheckpoint() {
-        if (hasGap && !hasAllPositions()) {
+        if (hasGap) {
             // Streams get their reset when they become ready. A client that waits for one key must know now, because
             // the gap may contain its change.
-            hasGap = false;
-            sendToAll(new WatchEvent.Gap());
+            WatchEvent gap = new WatchEvent.Gap();
+            allSessions().stream().filter(session -> !hasPositions(session)).forEach(session -> session.send(gap));
         }
-        List<WatchSession> due = allSessions().stream()
-                .filter(session -> session.isLive() && (allNeedId || session.needsId()))
-                .toList();
-        if (!hasAllPositions() || !allNeedId && due.isEmpty()) {
-            return;
-        }
-        String id = currentEventId();
-        WatchEvent.Reset reset = new WatchEvent.Reset(id);
-        WatchEvent.Checkpoint checkpoint = new WatchEvent.Checkpoint(id);
+        Map<WatchScope, List<WatchSession>> allDue =
+                byScope(allSessions().stream().filter(session -> session.isLive() && (allNeedId || session.needsId())));
         if (allNeedId) {
             changesAfterId.clear();
         }
         allNeedId = false;
         hasGap = false;
-        due.forEach(session -> session.sendResetOrCheckpoint(reset, checkpoint));
+        allDue.forEach((scope, due) -> {
+            String id = currentEventId(scope);
+            WatchEvent.Reset reset = new WatchEvent.Reset(id);
+            WatchEvent.Checkpoint checkpoint = new WatchEvent.Checkpoint(id);
+            due.forEach(session -> session.sendResetOrCheckpoint(reset, checkpoint));
+        });
     }
 
-    private String currentEventId() {
-        ClusterMap map = source.map().orElseThrow();
+    /** The watchers of one scope share their event id. */
+    private static Map<WatchScope, List<WatchSession>> byScope(Stream<WatchSession> sessions) {
+        return sessions.collect(Collectors.groupingBy(WatchSession::scope, LinkedHashMap::new, Collectors.toList()));
+    }
 
-        return new WatchCursor(WatchCursor.tagOf(map), map.partitions().size(), poller.positions()).encode();
+    private String currentEventId(WatchScope scope) {
+        ClusterMap map = source.map().orElseThrow();
+        Map<Integer, WatchPosition> positions = scope.select(poller.positions());
+        return new WatchCursor(WatchCursor.tagOf(map), map.partitions().size(), positions).encode();
     }
 
     /** Tells all watchers to use another node. */

@@ -26,6 +26,7 @@ final class WatchSession {
     private static final long MAX_TICKS_UNTIL_LIVE = 60_000 / ChangePoller.REFRESH_INTERVAL_MILLIS;
 
     private final WatchFilter filter;
+    private final WatchScope scope;
     private final WatchListener listener;
     /** The partitions in which the watcher is behind the live stream, in polling order. */
     private final Map<Integer, WatchPosition> behind = new LinkedHashMap<>();
@@ -42,16 +43,26 @@ final class WatchSession {
     private boolean hasChangesAfterId;
     private long ticks;
 
-    WatchSession(WatchFilter filter, WatchListener listener, Optional<WatchCursor> since, boolean foreignCursor) {
+    WatchSession(
+            WatchFilter filter,
+            WatchScope scope,
+            WatchListener listener,
+            Optional<WatchCursor> since,
+            boolean foreignCursor) {
         this.filter = filter;
+        this.scope = scope;
         this.listener = listener;
         this.resumes = since.isPresent();
         this.resetRequired = foreignCursor;
-        since.ifPresent(cursor -> cursor.positions().forEach(this::markBehind));
+        since.ifPresent(cursor -> scope.select(cursor.positions()).forEach(this::markBehind));
     }
 
     WatchFilter filter() {
         return filter;
+    }
+
+    WatchScope scope() {
+        return scope;
     }
 
     boolean isBehind(int partition) {
@@ -103,6 +114,9 @@ final class WatchSession {
     /** Handles changes from the live stream. If the watcher is behind or cannot take them, it catches up later. */
     void onLiveChanges(PartitionChanges changes, WatchEvent.Changed event) {
         int partition = changes.partition();
+        if (!scope.contains(partition)) {
+            return;
+        }
         WatchPosition known = Collections.max(List.of(changes.from(), ahead.getOrDefault(partition, changes.from())));
         if (!isBehind(partition) && isNew(changes) && !event.changes().isEmpty()) {
             if (ready || !muted && isWritable()) {

@@ -18,6 +18,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 
 /** A fake lane that leads all partitions. It responds after a millisecond, or when a key changes. */
@@ -41,6 +43,8 @@ final class FakeWatchFeedClient implements WatchFeedClient {
     int frozen = NO_PARTITION;
     /** The number of partitions in each catch-up poll. */
     final List<Integer> catchUpPollSizes = new ArrayList<>();
+
+    final Set<Integer> polledPartitions = new TreeSet<>();
 
     private record RecordedChange(int partition, long sequence, Change change) {}
 
@@ -88,6 +92,7 @@ final class FakeWatchFeedClient implements WatchFeedClient {
     @Override
     public Future<ChangeBatch> poll(String address, ChangePoll poll, long timeoutMillis) {
         PendingPoll pending = new PendingPoll(poll, Promise.promise());
+        poll.positions().forEach(from -> polledPartitions.add(from.partition()));
         if (!poll.isLongPoll()) {
             catchUpPollSizes.add(poll.positions().size());
         }

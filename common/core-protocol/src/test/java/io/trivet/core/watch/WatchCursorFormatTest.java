@@ -24,4 +24,15 @@ final class WatchCursorFormatTest {
         file.addResult("cluster-tag", WatchCursor.tagOf(NEXT_MAP));
         file.verify();
     }
+
+    @Test
+    void eventIdsOfGroups() throws IOException {
+        SampleFile file = new SampleFile(4, "watch-ids");
+        file.addForDecoding(
+                new SampleFormat<>(
+                        WatchCursor::encode, id -> WatchCursor.decode(id, 128).orElseThrow()),
+                "event-id.group",
+                new WatchCursor(-7, 128, Map.of(9, new WatchPosition(BALLOT, 5))));
+        file.verify();
+    }
 }

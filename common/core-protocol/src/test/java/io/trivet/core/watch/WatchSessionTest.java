@@ -24,6 +24,7 @@ class WatchSessionTest {
     private final List<String> events = client.events;
     private final WatchSession session = new WatchSession(
             new WatchFilter(Bytes.EMPTY, false),
+            new WatchScope(0, 1),
             client,
             Optional.of(new WatchCursor(1, 1, Map.of(0, at(OLD, 5)))),
             false);
