@@ -8,9 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.api.NotDoneException;
+import io.trivet.api.impl.KeyHash;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -55,6 +57,20 @@ class NodeChoiceTest extends ScriptedClientFixture {
         TrivetClient client = clientOf(controller);
         awaitThat(() ->
                 IntStream.range(0, 10).allMatch(i -> client.increment("a", 1).await() == 3));
+    }
+
+    @Test
+    void sendsTheKeysOfAGroupToItsLeader() {
+        // The answers name no known worker, so the client learns nothing from them.
+        ScriptedNode seed = node(sum(1, "unknown"));
+        ScriptedNode leader = node(sum(2, "unknown"));
+        JsonArray leaders = JsonArray.of("w1", "w1", "w1", "w1");
+        leaders.set(KeyHash.partition("@42".getBytes(StandardCharsets.UTF_8), 4), "w2");
+        JsonArray nodes = JsonArray.of(seed.advertisedAs("w1"), leader.advertisedAs("w2"));
+        seed.routing = JsonObject.of("nodes", nodes, "leaders", leaders, "groups", true);
+        TrivetClient client = clientOf(seed);
+        awaitThat(() -> IntStream.range(0, 20)
+                .allMatch(i -> client.increment("a/@42/" + i, 1).await() == 2));
     }
 
     @Test

@@ -1138,6 +1138,8 @@ paths:
       summary: Show where a client can send each key
       description: >-
         A key's partition is its unsigned XXH64 hash with seed 0, times the number of partitions, divided by 2^64.
+        If `groups` is true and the key has a folder whose name starts with `@`, hash only the first such name.
+        That name includes the `@`, but no slash.
         Before you use a URL, check that its `/health/ready` returns the node's `id` in the header `Trivet-Node`.
       responses:
         '200':
@@ -1158,9 +1160,11 @@ paths:
                         url: { type: string }
                         id: { type: string }
                   leaders: { type: array, items: { type: string } }
+                  groups: { type: boolean, description: Whether the cluster has groups; absent means false }
               example:
                 nodes: [{ name: w1, url: 'http://10.0.0.1:8000', id: 5f1c0e7a9b3d2c41 }]
                 leaders: [w1, w1]
+                groups: true
         '503': { $ref: '#/components/responses/NotDone' }
   /v1/cluster:
     get:
@@ -3147,6 +3151,11 @@ components:
         answered_by: { type: string }
         active_controller: { type: string, description: The controller that currently manages the cluster map }
         cluster_version: { type: integer, description: Selects the formats that the nodes write }
+        groups:
+          type: boolean
+          description: >-
+            Whether keys with the same `@` folder share a partition. It is false or absent if the cluster was
+            bootstrapped before release 1.3. To get groups, restore a backup into a new cluster.
         upgrade:
           type: object
           description: Present while a node supports a higher cluster version

@@ -54,6 +54,7 @@ public final class ClusterEndpoints {
                 .put("map_version", map.version())
                 .put("replicas", map.replicationFactor())
                 .put("partitions", partitions)
+                .put("groups", map.hasGroups())
                 .put("partitions_led", led)
                 .put("partitions_moving", ClusterSummary.movingCount(map))
                 .put("progress", rebalance.toJson(progress))

@@ -45,7 +45,7 @@ public final class RoutingEndpoint {
             leaders.add(names.nameOf(
                     cluster.leader(partition).orElse(map.assignment(partition).preferredLeader())));
         }
-        return ApiResponse.json(200, JsonObject.of("nodes", nodes, "leaders", leaders));
+        return ApiResponse.json(200, JsonObject.of("nodes", nodes, "leaders", leaders, "groups", map.hasGroups()));
     }
 
     /** Adds this node's id, once the node has joined a cluster. */

@@ -40,7 +40,7 @@ public final class StatusCommands {
             if (shared.json()) {
                 streams.printJson(json);
             } else {
-                print(cluster, ClusterVerdict.of(json.getMap()));
+                print(cluster, ClusterVerdict.of(json.getMap()), json.getBoolean("groups", false));
             }
             if (cluster.partitions().unavailable() > 0) {
                 throw new CliFailure(
@@ -49,7 +49,7 @@ public final class StatusCommands {
             return 0;
         }
 
-        private void print(ClusterStatus cluster, ClusterVerdict verdict) {
+        private void print(ClusterStatus cluster, ClusterVerdict verdict, boolean hasGroups) {
             Partitions partitions = cluster.partitions();
             int unavailable = partitions.unavailable();
             boolean repaired =
@@ -65,6 +65,9 @@ public final class StatusCommands {
                     .row("Replicas", cluster.replicas() + " of each partition")
                     .row("Moves", partitions.moving() + " running, " + partitions.waiting() + " waiting")
                     .row("Cluster id", cluster.id());
+            if (!hasGroups) {
+                table.row("Groups", "off; to get them, restore a backup into a new cluster of release 1.3 or later");
+            }
             if (unavailable == 0) {
                 SitesCommand.tryStatus(client)
                         .flatMap(SitesCommand::summary)
