@@ -299,7 +299,7 @@ final class ApiRoutes {
         status(Privilege.ROUTING, "/v1/routing", request -> routing.table());
         withoutToken("/openapi.yaml", probes::openApi);
         status(Privilege.MONITOR, "/metrics", request -> probes.metrics());
-        router.add(Route.of(GET, "/v1/diagnosis", Kind.STATUS, Privilege.DIAGNOSIS, request -> probes.diagnosis()));
+        router.add(Route.of(GET, "/v1/diagnosis", Kind.STATUS, Privilege.DIAGNOSIS, probes::diagnosis));
         router.add(Route.of(GET, "/v1/activity", Kind.STATUS, Privilege.DIAGNOSIS, probes::activity));
         admin(GET, "/v1/report", NO_BODY, request -> probes.report());
         status(Privilege.ROUTING, "/v1/whoami", probes::whoAmI);

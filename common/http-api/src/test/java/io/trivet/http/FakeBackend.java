@@ -130,7 +130,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     }
 
     @Override
-    public Future<JsonObject> diagnose() {
+    public Future<JsonObject> diagnose(boolean readsAllKeys) {
         return Future.succeededFuture(JsonObject.of("status", "ok"));
     }
 

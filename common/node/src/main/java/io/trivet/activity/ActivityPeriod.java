@@ -2,6 +2,7 @@ package io.trivet.activity;
 
 import io.trivet.activity.ActivityCounts.Count;
 import io.trivet.activity.ActivityCounts.Histogram;
+import io.trivet.api.impl.KeyHash;
 import io.trivet.auth.User;
 import io.trivet.auth.UserRole;
 import io.trivet.core.data.ByteReader;
@@ -12,6 +13,9 @@ import io.trivet.http.backend.FinishedRequest.Key;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** The counts and the heaviest names of one period. */
@@ -22,6 +26,8 @@ final class ActivityPeriod {
     private static final int SAMPLE_ONE_IN = 16;
     private static final int LIGHT_BYTES = 16 << 10;
     private static final long LIGHT_MICROS = 50_000;
+    /** One leader easily serves fewer requests in a minute, however unevenly they are spread. */
+    private static final long BUSY_GROUP_REQUESTS = 30_000;
 
     final ActivityCounts counts = new ActivityCounts();
 
@@ -106,6 +112,25 @@ final class ActivityPeriod {
     boolean hasFloodedKey() {
         long limitMicros = Math.max(4 * 60_000_000, total.micros() / 2);
         return keys.loads().values().stream().anyMatch(key -> key.micros() > limitMicros);
+    }
+
+    Map<String, Long> groupRequestPercents() {
+        Map<String, Long> byGroup = new TreeMap<>();
+        prefixes.loads().forEach((prefix, load) -> {
+            // A longer prefix repeats the requests of the group's folder.
+            if (prefix.endsWith("/")
+                    && groupOf(prefix.substring(0, prefix.length() - 1)).isEmpty()) {
+                groupOf(prefix).ifPresent(group -> byGroup.merge(group, load.requests(), Long::sum));
+            }
+        });
+        byGroup.values().removeIf(requests -> requests < BUSY_GROUP_REQUESTS);
+        byGroup.replaceAll((group, requests) -> 100 * requests / total.requests());
+        return byGroup;
+    }
+
+    private static Optional<String> groupOf(String prefix) {
+        return KeyHash.groupOf(Bytes.utf8(prefix).array())
+                .map(name -> Bytes.of(name).text());
     }
 
     JsonObject tablesToJson(User reader) {

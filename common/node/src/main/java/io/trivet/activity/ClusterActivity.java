@@ -83,6 +83,11 @@ public final class ClusterActivity {
         return findings.stream().map(found -> found.getString("description")).toList();
     }
 
+    /** Returns each group's share of the last minute's requests. A group with a light load is left out. */
+    public Map<String, Long> groupRequestPercents() {
+        return minute.groupRequestPercents();
+    }
+
     private static String explainSilence(NodeStatus status) {
         return status.health() == NodeHealth.DOWN ? "is down" : "did not answer";
     }

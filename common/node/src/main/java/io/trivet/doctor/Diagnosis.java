@@ -6,8 +6,8 @@ import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 
-/** Runs all checks. The result depends only on the examination. */
-record Diagnosis(Examination found) {
+/** Runs all checks. The result depends only on the examination, and on whether the user may read all keys. */
+record Diagnosis(Examination found, boolean readsAllKeys) {
     List<CheckResult> checks() {
         NodeChecks nodes = new NodeChecks(found);
         NetworkChecks network = new NetworkChecks(found);
@@ -34,6 +34,7 @@ record Diagnosis(Examination found) {
                 postgres.settings(),
                 postgres.checksums(),
                 postgres.longTransactions(),
+                new GroupCheck(found, readsAllKeys).groups(),
                 new UsersCheck(found).users(),
                 new SiteCheck(found).sites());
     }

@@ -42,11 +42,18 @@ public final class Doctor {
     private final LinkProbe probe;
     private final SameServerWarning sameServer;
     private final CachedResult<NodeFacts> facts;
-    private final CachedResult<JsonObject> diagnosis;
+    private final CachedResult<Reports> diagnosis;
     private final ActivityRecorder recorder;
     private final CachedResult<ClusterActivity> activity;
     private Supplier<Future<Optional<Postgres>>> postgres = () -> Future.succeededFuture(Optional.empty());
+    private Supplier<Future<Map<String, Long>>> groupSizes = () -> Future.succeededFuture(Map.of());
     private Supplier<Future<JsonObject>> sites = () -> Future.failedFuture("the node is starting");
+
+    private record Reports(JsonObject full, JsonObject withoutKeyNames) {
+        Reports(Examination found) {
+            this(new Diagnosis(found, true).toJson(), new Diagnosis(found, false).toJson());
+        }
+    }
 
     /** @param isRelayed tells whether messages to an address go through a third node */
     public Doctor(
@@ -67,7 +74,7 @@ public final class Doctor {
         this.probe = new LinkProbe(endpoint, scheduler, systemClock, isRelayed);
         this.sameServer = new SameServerWarning(this, scheduler, nodeList, cluster);
         this.facts = new CachedResult<>(scheduler, this::measure);
-        this.diagnosis = new CachedResult<>(scheduler, () -> examine().map(found -> new Diagnosis(found).toJson()));
+        this.diagnosis = new CachedResult<>(scheduler, () -> examine().map(Reports::new));
         this.recorder = recorder;
         this.activity = new CachedResult<>(scheduler, this::gatherActivity);
     }
@@ -75,6 +82,11 @@ public final class Doctor {
     /** @param query describes a worker's PostgreSQL server, and completes within a second */
     public void includePostgres(Supplier<Future<Postgres>> query) {
         postgres = () -> query.get().map(Optional::of);
+    }
+
+    /** @param query gives each large group's share of a worker's rows in percent, and completes within a second */
+    public void includeGroupSizes(Supplier<Future<Map<String, Long>>> query) {
+        groupSizes = query;
     }
 
     /** @param backend belongs to the main event loop */
@@ -88,8 +100,8 @@ public final class Doctor {
     }
 
     /** Returns the response to {@code GET /v1/diagnosis}. Callers share the result, and must not change it. */
-    public Future<JsonObject> diagnose() {
-        return diagnosis.get();
+    public Future<JsonObject> diagnose(boolean readsAllKeys) {
+        return diagnosis.get().map(reports -> readsAllKeys ? reports.full : reports.withoutKeyNames);
     }
 
     public Future<ClusterActivity> activity() {
@@ -111,7 +123,7 @@ public final class Doctor {
     /** Answers {@link RpcRequest.GetInventory}, {@link RpcRequest.GetActivity} and {@link RpcRequest.GetFacts}. */
     public Future<RpcResponse> answer(RpcRequest<?> request) {
         if (request instanceof RpcRequest.GetInventory) {
-            return Future.succeededFuture(new RpcResponse.Inventory(ownInventory(false)));
+            return ownInventory(false).map(RpcResponse.Inventory::new);
         } else if (request instanceof RpcRequest.GetActivity) {
             return Future.succeededFuture(new RpcResponse.Activity(recorder.snapshot()));
         }
@@ -130,8 +142,11 @@ public final class Doctor {
         return endpoint.send(node.address(EventBusAddresses.MAIN_ENDPOINT), request, FACTS_TIMEOUT_MILLIS);
     }
 
-    private NodeInventory ownInventory(boolean withTokens) {
-        return inventory.take(scheduler.nowMillis() - startMillis, withTokens);
+    private Future<NodeInventory> ownInventory(boolean withTokens) {
+        return groupSizes
+                .get()
+                .otherwise(Map.of())
+                .map(groups -> inventory.take(scheduler.nowMillis() - startMillis, withTokens, groups));
     }
 
     private Future<NodeFacts> measure() {
@@ -150,20 +165,21 @@ public final class Doctor {
     private Future<Examination> examine() {
         String self = self();
         Map<String, NodeFacts> byNode = new TreeMap<>();
-        Map<String, NodeInventory> inventories = new TreeMap<>(Map.of(self, ownInventory(true)));
+        Map<String, NodeInventory> inventories = new TreeMap<>();
         List<Future<?>> answers = new ArrayList<>();
         for (NodeInfo node : otherLiveNodes()) {
             answers.add(factsOf(node).map(answer -> byNode.put(node.name(), answer)));
             answers.add(ask(node, new RpcRequest.GetInventory())
                     .map(answer -> inventories.put(node.name(), answer.inventory())));
         }
+        answers.add(ownInventory(true).map(own -> inventories.put(self, own)));
         answers.add(ownFacts().map(own -> byNode.put(self, own)));
         Future<JsonObject> siteStatus = sites.get();
         answers.add(siteStatus);
-        var lastMinute = activity().map(ClusterActivity::slowdowns).otherwise(List.of());
+        var lastMinute = activity().map(Optional::of).otherwise(Optional.empty());
         return Future.join(answers)
                 .transform(all -> lastMinute)
-                .map(slowdowns -> new Examination(
+                .map(load -> new Examination(
                         self,
                         cluster.nodes(),
                         cluster.map().map(cluster::partitionHealth),
@@ -171,7 +187,8 @@ public final class Doctor {
                         byNode,
                         Optional.ofNullable(siteStatus.result()),
                         inventories,
-                        slowdowns,
+                        load.map(ClusterActivity::slowdowns).orElse(List.of()),
+                        load.map(ClusterActivity::groupRequestPercents).orElse(Map.of()),
                         scheduler.wallClockMillis() / 1_000));
     }
 

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param facts by name, the answer of each node that has answered
  * @param sites the body of {@code GET /v1/sites}, or empty if that node could not read it
  * @param inventories by name
+ * @param groupRequestPercents the share of each busy group in the requests of the last minute
  */
 record Examination(
         String self,
@@ -33,6 +34,7 @@ record Examination(
         Optional<JsonObject> sites,
         Map<String, NodeInventory> inventories,
         List<String> slowdowns,
+        Map<String, Long> groupRequestPercents,
         long nowSeconds) {
 
     /** A worker that is down may share its name with the worker that has replaced it. */

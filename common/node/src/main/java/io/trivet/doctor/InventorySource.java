@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Takes this node's {@link NodeInventory} from memory. It reads the same gauges as the alerts. */
@@ -70,14 +71,15 @@ public final class InventorySource {
     }
 
     /** @param withTokens false for another node, which has the same tokens; there may be thousands */
-    NodeInventory take(long uptimeMillis, boolean withTokens) {
+    NodeInventory take(long uptimeMillis, boolean withTokens, Map<String, Long> groupRowPercents) {
         List<Reading> readings = Stream.of(
                         CERTIFICATE, TOKEN, BACKUP, DISK_FREE, DISK_SIZE, CRASHES, BUFFERS, DATA_SIZE, SPLIT)
                 .filter(name -> withTokens || !name.equals(TOKEN))
                 .flatMap(name -> metrics.findGauges(name).stream()
                         .filter(gauge -> !Double.isNaN(gauge.value()))
                         .map(gauge -> new Reading(name, subject(name, gauge.getId()), (long) gauge.value())))
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        groupRowPercents.forEach((group, percent) -> readings.add(new Reading(GroupCheck.ROWS, group, percent)));
         List<Shared> shared = new ArrayList<>(settings);
         shared.add(new Shared("The content of USERS_FILE", fingerprint(usersFileHash.get()), ""));
         clusterTls

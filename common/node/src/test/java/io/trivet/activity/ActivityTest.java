@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +66,21 @@ final class ActivityTest {
     private JsonObject seenBy(User reader, NodeStatus... expected) {
         Map<String, Bytes> answers = Map.of("w1", w1.recorder.snapshot(), "w2", w2.recorder.snapshot());
         return new ClusterActivity("w1", List.of(expected), answers, now).toJson(reader);
+    }
+
+    @Test
+    void addsUpTheFoldersOfABusyGroup() {
+        for (int i = 0; i < 20_000; i++) {
+            w1.read("ann", "orders/@42/items/" + i, 10, 100);
+            w2.read("ann", "users/@42/name", 10, 100);
+        }
+        for (int i = 0; i < 10_000; i++) {
+            w1.read("ann", "orders/@43/items/" + i, 10, 100);
+        }
+        Map<String, Bytes> answers = Map.of("w1", w1.recorder.snapshot(), "w2", w2.recorder.snapshot());
+        Map<String, Long> percents = new ClusterActivity("w1", List.of(), answers, now).groupRequestPercents();
+        assertEquals(Set.of("@42"), percents.keySet());
+        assertEquals(80, percents.get("@42"), 2);
     }
 
     private List<Object> column(String list, String field) {

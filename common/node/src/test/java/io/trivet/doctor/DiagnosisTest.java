@@ -138,7 +138,7 @@ final class DiagnosisTest {
         List<Node> answering = all.stream().filter(node -> node.answers).toList();
         Map<String, NodeFacts> facts = new TreeMap<>();
         answering.forEach(node -> facts.put(node.name, node.facts(answering)));
-        return new Diagnosis(new Examination(
+        Examination found = new Examination(
                 "w0",
                 all.stream().map(Node::status).toList(),
                 Optional.of(new PartitionHealth(hasUsers ? mapWithUsers() : map(), WorkerSet.empty()))
@@ -148,7 +148,9 @@ final class DiagnosisTest {
                 Optional.of(new JsonObject(sites)),
                 answering.stream().collect(Collectors.toMap(node -> node.name, Node::inventory)),
                 List.of(),
-                0));
+                Map.of(),
+                0);
+        return new Diagnosis(found, true);
     }
 
     /** Expects exactly these findings, each given by its beginning. */

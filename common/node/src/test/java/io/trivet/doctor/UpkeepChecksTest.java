@@ -65,7 +65,7 @@ final class UpkeepChecksTest {
         NodeInventory inventory() {
             Configuration parsed = Configuration.read(settings, Map.of(), ServerSettings.groupsWith());
             return new InventorySource(metrics, InventorySource.sharedSettings(parsed), () -> usersFile)
-                    .take(uptimeMillis, true);
+                    .take(uptimeMillis, true, Map.of());
         }
     }
 
@@ -92,8 +92,9 @@ final class UpkeepChecksTest {
                 Optional.empty(),
                 new TreeMap<>(Map.of("w1", w1.inventory(), "w2", w2.inventory())),
                 List.of(),
+                Map.of(),
                 NOW);
-        CheckResult check = new Diagnosis(found)
+        CheckResult check = new Diagnosis(found, true)
                 .checks().stream()
                         .filter(each -> each.name().equals(name))
                         .findFirst()

@@ -75,7 +75,7 @@ final class DoctorTest {
     }
 
     private Set<String> answeredWithin(long millis) {
-        Future<JsonObject> diagnosis = doctors.get(0).diagnose();
+        Future<JsonObject> diagnosis = doctors.get(0).diagnose(true);
         fixture.network.advance(millis);
         assertTrue(diagnosis.succeeded());
         return diagnosis.result().getJsonObject("round_trip_micros").fieldNames();
@@ -93,7 +93,7 @@ final class DoctorTest {
 
     @Test
     void comparesTheInventoriesOfAllNodes() {
-        Future<JsonObject> found = doctors.get(0).diagnose();
+        Future<JsonObject> found = doctors.get(0).diagnose(true);
         fixture.network.advance(2_000);
         assertTrue(found.result().encode().contains("USERS_FILE differs: one version on w0, w1; one version on w2."));
     }
@@ -109,7 +109,7 @@ final class DoctorTest {
                     .record(new FinishedRequest("/kv", true, false, 200, "", "", keys, 1, 0, 1_000_000, timing));
         }
         fixture.network.advance(10_000);
-        Future<JsonObject> found = doctors.get(0).diagnose();
+        Future<JsonObject> found = doctors.get(0).diagnose(true);
         fixture.network.advance(2_000);
         assertTrue(found.result().encode().contains("\"speed\",\"status\":\"warning\""));
     }
@@ -117,7 +117,7 @@ final class DoctorTest {
     @Test
     void manyRequestsShareOneMeasurement() {
         for (int i = 0; i < 90; i++) {
-            doctors.get(i % 3).diagnose();
+            doctors.get(i % 3).diagnose(true);
             fixture.network.advance(10);
         }
         assertEquals(3, queries);

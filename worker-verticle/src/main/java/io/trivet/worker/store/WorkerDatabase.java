@@ -50,6 +50,7 @@ public final class WorkerDatabase {
     private final ListIndex listIndex;
     private Optional<PgConnection> lockConnection;
     private Future<Postgres> lastFacts = Future.succeededFuture();
+    private Future<Map<String, Long>> lastGroupSizes = Future.succeededFuture(Map.of());
     private boolean closed;
 
     private WorkerDatabase(
@@ -145,6 +146,14 @@ public final class WorkerDatabase {
                         PostgresFactsQuery.read(connection, context.settings().database()))
                 .orElseGet(() -> Future.failedFuture(StoreException.closed()));
         return lastFacts.timeout(FACTS_TIMEOUT_SECONDS, TimeUnit.SECONDS).recover(StoreException::failedFuture);
+    }
+
+    /** Returns each large group's share of the rows, in percent. Callers share a query that is still running. */
+    public Future<Map<String, Long>> groupSizes() {
+        if (lastGroupSizes.isComplete()) {
+            lockConnection.ifPresent(connection -> lastGroupSizes = GroupSizeQuery.read(connection));
+        }
+        return lastGroupSizes.timeout(FACTS_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     public Future<Void> close() {

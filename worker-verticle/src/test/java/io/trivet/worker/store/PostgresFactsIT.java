@@ -17,6 +17,9 @@ import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,6 +71,20 @@ class PostgresFactsIT {
         database.configure("synchronous_commit", "'off'");
         Waits.awaitThat(() -> facts(worker).settings().unsafe().equals(List.of("synchronous_commit is off")));
         assertFalse(facts(worker).settings().autovacuum());
+    }
+
+    @Test
+    void estimatesTheSizesOfGroups() {
+        Supplier<Map<String, Long>> sizes =
+                () -> await(worker.loop().onLoop(() -> worker.database().groupSizes()));
+        assertEquals(Map.of(), sizes.get());
+        database.sql("""
+                insert into rows (partition, fill, ballot, step, version, digest, key, state)
+                select 0, 0, 1, 1, 1, 1, convert_to(case when n % 4 = 0 then 'a/@42/' else 'b/' end || n, 'utf8'), ''
+                from generate_series(1, 101000) n""");
+        database.sql("analyze rows");
+        assertEquals(Set.of("@42"), sizes.get().keySet());
+        assertEquals(25, sizes.get().get("@42"), 3);
     }
 
     @Test

@@ -12,7 +12,7 @@ public interface TelemetrySource {
     Report ready();
 
     /** Checks the whole cluster within about two seconds. Callers share the result, and must not change it. */
-    Future<JsonObject> diagnose();
+    Future<JsonObject> diagnose(boolean readsAllKeys);
 
     /** Returns this node's settings without secrets, its metrics and its threads. */
     Future<JsonObject> describeNode();

@@ -2,6 +2,7 @@ package io.trivet.http.endpoint;
 
 import io.trivet.auth.Identity;
 import io.trivet.auth.UsersJson;
+import io.trivet.core.data.Bytes;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
@@ -23,8 +24,9 @@ public record MonitoringEndpoints(TelemetrySource telemetry, byte[] openApiYaml)
         return toResponse(telemetry.ready());
     }
 
-    public Future<ApiResponse> diagnosis() {
-        return telemetry.diagnose().map(diagnosis -> ApiResponse.json(200, diagnosis));
+    public Future<ApiResponse> diagnosis(ApiRequest request) {
+        boolean readsAllKeys = request.caller().user().read().covers(Bytes.EMPTY);
+        return telemetry.diagnose(readsAllKeys).map(diagnosis -> ApiResponse.json(200, diagnosis));
     }
 
     public Future<ApiResponse> activity(ApiRequest request) {
