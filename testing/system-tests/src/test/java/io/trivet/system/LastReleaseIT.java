@@ -2,6 +2,7 @@ package io.trivet.system;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.api.KeyValue;
@@ -19,6 +20,7 @@ import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.load.UnretriedLoad;
 import io.trivet.system.sites.SiteUnderTest;
 import io.trivet.system.support.ProgressLog;
+import io.trivet.system.upgrade.GroupedKeys;
 import io.trivet.system.upgrade.MixedLoad;
 import io.trivet.system.upgrade.NewFeatures;
 import io.trivet.system.upgrade.RollingUpgrade;
@@ -60,6 +62,7 @@ class LastReleaseIT {
     private LocalTestCluster cluster;
     private UnretriedCalls operator;
     private StoredKeys stored;
+    private GroupedKeys grouped;
     private NewFeatures features;
     private String heldLease;
     private KeyView view;
@@ -142,6 +145,7 @@ class LastReleaseIT {
         NodeUnderTest w1 = cluster.node("w1");
         operator = new UnretriedCalls(loop.vertx(), eu.access());
         stored = new StoredKeys(eu.client());
+        grouped = new GroupedKeys(eu, "orders/");
         progress.log("The keys are written.");
         heldLease =
                 operator.expect(200, w1, "POST /v1/locks/held?lease=1d").json().getString("lease_id");
@@ -184,6 +188,8 @@ class LastReleaseIT {
 
     private void checkOldFeatures() {
         stored.assertSamplesUnchanged(eu.client());
+        grouped.assertPresent(eu);
+        assertFalse(GroupedKeys.hasGroups(eu));
         for (NodeUnderTest node : cluster.nodes()) {
             operator.expect(409, node, "POST /v1/locks/held");
             operator.expect(200, node, "PUT /v1/locks/held?lease_id=" + heldLease);
@@ -223,6 +229,8 @@ class LastReleaseIT {
         SiteUnderTest restored = startSite("restored", next, 0, 1);
         next.trivet(restored.cluster(), "w1", "restore", exchange + "/released.backup");
         stored.assertRestored(restored.client());
+        grouped.assertPresent(restored);
+        assertTrue(GroupedKeys.hasGroups(restored));
         euLoad.assertWholeTransfers(restored.client());
     }
 
