@@ -7,6 +7,7 @@ import io.trivet.cli.terminal.CliFailure;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.TrivetClientOptions;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -28,7 +29,7 @@ public final class ReportCommand extends ClientCommand {
     @Override
     protected int run() {
         JsonObject report = JsonObject.of("time", Instant.now().toString());
-        Future<JsonObject> diagnosis = client.admin().diagnosis();
+        Future<JsonObject> diagnosis = client.admin().diagnosis().map(ReportCommand::withoutGroups);
         JsonObject cluster = resultOf("cluster", client.admin().cluster());
         Map<String, Future<JsonObject>> answers = new LinkedHashMap<>();
         if (cluster != null && !options.isLoadBalancer()) {
@@ -54,6 +55,14 @@ public final class ReportCommand extends ClientCommand {
         }
         streams.tell("The report covers " + String.join(", ", nodes.fieldNames()) + ".");
         return 0;
+    }
+
+    /** The name of a group is part of its keys, and a report contains no keys. */
+    private static JsonObject withoutGroups(JsonObject diagnosis) {
+        List<JsonObject> checks = StatusCommands.objects(diagnosis, "checks")
+                .filter(check -> !"groups".equals(check.getString("name")))
+                .toList();
+        return diagnosis.put("checks", new JsonArray(checks));
     }
 
     private Future<JsonObject> ask(String url) {
