@@ -143,6 +143,11 @@ final class LaneEvents implements ConsensusListener {
     }
 
     @Override
+    public void onListed(boolean isCached) {
+        (isCached ? counters.cachedLists() : counters.uncachedLists()).increment();
+    }
+
+    @Override
     public void onConflictingRows(int partition) {
         counters.rowConflicts().increment();
         LOG.error(
@@ -177,9 +182,11 @@ final class LaneEvents implements ConsensusListener {
             LongAdder rowsCommitted,
             LongAdder rowsPurged,
             LongAdder rowConflicts,
-            LongAdder overdueIntents) {
+            LongAdder overdueIntents,
+            LongAdder cachedLists,
+            LongAdder uncachedLists) {
         Counters() {
-            this(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder());
+            this(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder());
         }
     }
 }

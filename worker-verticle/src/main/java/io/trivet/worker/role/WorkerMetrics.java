@@ -82,6 +82,16 @@ public final class WorkerMetrics {
                 counters.overdueIntents()::sum,
                 label);
         metrics.functionCounter(
+                "lists.cached",
+                "Pages of lists that this worker, as leader, has served from a folder in its memory",
+                counters.cachedLists()::sum,
+                label);
+        metrics.functionCounter(
+                "lists.uncached",
+                "Pages of lists that this worker, as leader, has served from PostgreSQL",
+                counters.uncachedLists()::sum,
+                label);
+        metrics.functionCounter(
                 "rows.purged",
                 "Tombstones of deleted keys that this worker has purged as leader",
                 counters.rowsPurged()::sum,

@@ -46,21 +46,23 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
               where %1$s limit greatest($6, %3$d)
             ) l on true""";
 
+    private static final String HAS_INTENT = "r.due_at = " + KeyState.INTENT_DUE_AT;
+
     private static final String COLUMNS = """
-            %s as state, case when $8 then %s end as digest,
+            case when $10 and %s then null else %s end as state, case when $8 then %s end as digest,
             octet_length(value) as size, case when $8 then value end as value,
             case when $8 then coalesce(octet_length(value), 0) else 0 end
               + case when %s then octet_length(state) else 0 end as bytes,
             case when $11 then %s else 0 end as history_bytes
             """.formatted(
-                    StateColumn.PLAIN_STATE, StateColumn.PLAIN_DIGEST, RowColumns.IS_SHARED, StateColumn.HISTORY_BYTES);
+                    HAS_INTENT, StateColumn.PLAIN_STATE, StateColumn.PLAIN_DIGEST, RowColumns.IS_SHARED, StateColumn.HISTORY_BYTES);
 
     /** A row with a history may be due although its value has not expired. */
     private static final String IS_LISTED =
             """
             (r.value is not null
               and (r.due_at is null or r.due_at > $7 or %s not between 1 and $7 or $10 and %s)
-              or $11 and %s)""".formatted(StateColumn.PLAIN_DUE_AT, RowColumns.IS_SHARED, StateColumn.HAS_HISTORY);
+              or $10 and %s or $11 and %s)""".formatted(StateColumn.PLAIN_DUE_AT, RowColumns.IS_SHARED, HAS_INTENT, StateColumn.HAS_HISTORY);
 
     private static final String BY_PARTITION = """
             select r.* from unnest($3::int[]) as i(partition) left join partitions p using (partition),
@@ -107,7 +109,8 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
     /**
      * @param partitionLimit a page {@link #byPartition} ends early if one partition has more of its keys than this
      * @param valueBytes the page ends once its values reach this size; 0 lists no values
-     * @param withExpiredShared also lists expired shared keys, because another version may outlive the shown one
+     * @param forLeader also lists the keys that only a leader can judge. These are keys with an intent, which are
+     *     doubtful, and expired shared keys, because another version may outlive the shown one.
      */
     record Request(
             List<Integer> partitions,
@@ -116,7 +119,7 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
             int partitionLimit,
             long valueBytes,
             long expiryCutoff,
-            boolean withExpiredShared) {
+            boolean forLeader) {
 
         boolean withValues() {
             return valueBytes > 0;
@@ -134,7 +137,7 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
         boolean isSimilarTo(Request other) {
             return limit == other.limit
                     && valueBytes == other.valueBytes
-                    && withExpiredShared == other.withExpiredShared
+                    && forLeader == other.forLeader
                     && span.reverse() == other.span.reverse()
                     && span.withDeleted() == other.span.withDeleted()
                     && partitions.equals(other.partitions);
@@ -150,11 +153,11 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
 
         Request only(int partition) {
             return new Request(
-                    List.of(partition), span, limit, partitionLimit, valueBytes, expiryCutoff, withExpiredShared);
+                    List.of(partition), span, limit, partitionLimit, valueBytes, expiryCutoff, forLeader);
         }
 
         Request withoutPartitionLimit() {
-            return new Request(partitions, span, limit, limit, valueBytes, expiryCutoff, withExpiredShared);
+            return new Request(partitions, span, limit, limit, valueBytes, expiryCutoff, forLeader);
         }
     }
 
@@ -175,7 +178,7 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
                 .addValue(first.expiryCutoff)
                 .addValue(first.withValues())
                 .addValue(first.maxBytes())
-                .addValue(first.withExpiredShared)
+                .addValue(first.forLeader)
                 .addValue(first.span.withDeleted());
         if (!usesIndex) {
             parameters.addValue(first.partitionLimit);
@@ -221,6 +224,9 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
 
     private static ListedKey item(Row row, boolean withValue) {
         Bytes key = RowColumns.bytes(row, 0);
+        if (row.getValue(1) == null) {
+            return ListedKey.doubtful(key);
+        }
         KeyState state = RowColumns.decodableRow(row, 1)
                 .filter(stored -> !withValue || RowDigest.of(key, stored, RowColumns.DIGEST_SEED) == row.getLong(3))
                 .orElseThrow(() -> new UnreadableRowException(row.getInteger("partition"), key))

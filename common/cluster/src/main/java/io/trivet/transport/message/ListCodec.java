@@ -11,6 +11,7 @@ import static io.trivet.core.format.Formats.always;
 import static io.trivet.core.format.Formats.fields;
 import static io.trivet.core.format.Formats.oneOf;
 
+import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.data.ByteReader;
 import io.trivet.core.data.ByteWriter;
 import io.trivet.core.data.Bytes;
@@ -37,16 +38,19 @@ final class ListCodec {
     private static final Format<Bytes> NOT_SET = always(Bytes.EMPTY);
     private static final Format<KeySpan> PLAIN_SPAN =
             fields(KeySpan.class, BYTES, NOT_SET, NOT_SET, always(false), NOT_SET, BYTES, always(false));
-    private static final Format<KeySpan> SPAN = Formats.of(ListCodec::writeSpan, ListCodec::readSpan);
+    static final Format<KeySpan> SPAN = Formats.of(ListCodec::writeSpan, ListCodec::readSpan);
 
     static final Format<LaneQuery> PLAIN_QUERY =
-            fields(LaneQuery.class, PARTITION.list(), PLAIN_SPAN, INT, BOOLEAN, always(LaneQuery.NO_SNAPSHOT));
-    static final Format<LaneQuery> QUERY = fields(LaneQuery.class, PARTITION.list(), SPAN, INT, BOOLEAN, FIXED_LONG);
+            fields(LaneQuery.class, PARTITION.list(), PLAIN_SPAN, INT, BOOLEAN, always(LaneQuery.NO_SNAPSHOT), always(false));
+    static final Format<LaneQuery> QUERY = fields(LaneQuery.class, PARTITION.list(), SPAN, INT, BOOLEAN, FIXED_LONG, always(false));
+    static final Format<LaneQuery> SMALL_QUERY = fields(LaneQuery.class, PARTITION.list(), SPAN, INT, BOOLEAN, FIXED_LONG, always(true));
 
     static final Format<List<ListedKey>> KEYS = keys(false);
     static final Format<LanePage> PAGE = fields(LanePage.class, KEYS, BOOLEAN, PARTITION.list());
     static final Format<LanePage> PAGE_WITH_FENCING_NUMBERS =
             fields(LanePage.class, keys(true), BOOLEAN, PARTITION.list());
+
+    static final Format<ListPage> WITNESSED_PAGE = fields(ListPage.class, keys(true), BOOLEAN);
 
     static final Format<SnapshotMark> MARK =
             fields(SnapshotMark.class, QUERY, oneOf(List.of(SnapshotMark.Step.values())));

@@ -35,6 +35,8 @@ public final class ReplicaMessageCodec {
     private static final Format<RowSummary> SUMMARY = fields(RowSummary.class, BYTES, STAMP, BOOLEAN, EXPIRY);
     private static final Format<List<PartitionBallot>> BALLOTS =
             fields(PartitionBallot.class, PARTITION, BALLOT).list();
+    private static final Format<List<PartitionBallot>> SOME_BALLOTS =
+            BALLOTS.requiring(all -> !all.isEmpty(), "no ballots");
 
     private static final Format<KeySelection> SELECTION = new FormatTable<KeySelection>("selection of keys")
             .add(0, KeySelection.All.class, BYTES)
@@ -45,7 +47,7 @@ public final class ReplicaMessageCodec {
             .add(0, ReplicaRequest.Prepare.class, PARTITION, BALLOT, FIXED_LONG, CONFIG)
             .add(1, ReplicaRequest.Accept.class, PARTITION, BALLOT, ENTRY.list())
             .add(2, ReplicaRequest.Read.class, PARTITION, BALLOT, BYTES.list())
-            .add(3, ReplicaRequest.Confirm.class, BALLOTS.requiring(all -> !all.isEmpty(), "no ballots to confirm"))
+            .add(3, ReplicaRequest.Confirm.class, SOME_BALLOTS)
             .add(4, ReplicaRequest.Purge.class, PARTITION, BALLOT, BYTES, STAMP)
             .add(5, ReplicaRequest.Digest.class, PARTITION, BALLOT, BYTES, LIMIT)
             .add(6, ReplicaRequest.ListKeys.class, PARTITION, BALLOT, SELECTION, LIMIT)
@@ -53,7 +55,8 @@ public final class ReplicaMessageCodec {
             .add(8, ReplicaRequest.ReadRange.class, PARTITION, BALLOT, BYTES, LIMIT)
             .add(9, ReplicaRequest.Settle.class, PARTITION, BALLOT, LONG)
             .add(10, ReplicaRequest.ReadStamp.class, PARTITION, BALLOT, BYTES)
-            .add(11, ReplicaRequest.CheckRange.class, PARTITION, BALLOT, BYTES, LIMIT);
+            .add(11, ReplicaRequest.CheckRange.class, PARTITION, BALLOT, BYTES, LIMIT)
+            .add(12, ReplicaRequest.ListSpan.class, SOME_BALLOTS, ListCodec.SPAN, LIMIT);
 
     public static final Format<ReplicaResponse> RESPONSE = new FormatTable<ReplicaResponse>("replica response")
             .add(0, ReplicaResponse.Promised.class, BALLOT)
@@ -70,7 +73,8 @@ public final class ReplicaMessageCodec {
             .add(11, ReplicaResponse.RowPage.class, ENTRY.list(), BOOLEAN)
             .add(12, ReplicaResponse.Position.class, LONG)
             .add(13, ReplicaResponse.Stamp.class, STAMP.optional())
-            .add(14, ReplicaResponse.Unreadable.class, BYTES);
+            .add(14, ReplicaResponse.Unreadable.class, BYTES)
+            .add(15, ReplicaResponse.SpanPage.class, ListCodec.WITNESSED_PAGE);
 
     private ReplicaMessageCodec() {}
 }

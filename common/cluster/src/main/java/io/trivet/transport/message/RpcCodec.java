@@ -71,7 +71,8 @@ public final class RpcCodec {
             .add(20, RpcRequest.ScrubNow.class, PARTITION, BYTES, BOOLEAN)
             .add(21, RpcRequest.ReportDamage.class, PARTITION, BYTES, oneOf(List.of(RowDamage.Kind.values())))
             .add(22, RpcRequest.GetActivity.class)
-            .add(23, RpcRequest.PollChanges.class, WatchCodec.FILTERED_POLL);
+            .add(23, RpcRequest.PollChanges.class, WatchCodec.FILTERED_POLL)
+            .add(24, RpcRequest.ListKeys.class, ListCodec.SMALL_QUERY);
 
     public static final Format<RpcResponse> RESPONSE = new FormatTable<RpcResponse>("response")
             .add(0, RpcResponse.FromReplica.class, ReplicaMessageCodec.RESPONSE)

@@ -10,8 +10,15 @@ import java.util.Optional;
  * @param historyBytes the size of the stored history, or 0 unless the request included deleted keys
  */
 public record ListedKey(Bytes key, KeyMetadata metadata, Optional<Bytes> value, Bytes shared, int historyBytes) {
+    private static final KeyMetadata DOUBTFUL = new KeyMetadata(RowStamp.NONE, 0, 1, 0, "", 0, 0);
+
     public static ListedKey folder(Bytes name) {
         return new ListedKey(name, KeyMetadata.NONE, Optional.empty(), Bytes.EMPTY, 0);
+    }
+
+    /** Stands for a key that a list must read through its leader. It counts as expired, which has the same effect. */
+    public static ListedKey doubtful(Bytes key) {
+        return new ListedKey(key, DOUBTFUL, Optional.empty(), Bytes.EMPTY, 0);
     }
 
     public static ListedKey deleted(Bytes key, KeyState state) {
@@ -29,6 +36,10 @@ public record ListedKey(Bytes key, KeyMetadata metadata, Optional<Bytes> value, 
         Optional<Bytes> value = withValue ? state.content().value() : Optional.empty();
         Bytes shared = withValue ? state.clock().shared() : Bytes.EMPTY;
         return new ListedKey(key, KeyMetadata.of(state, size), value, shared, 0);
+    }
+
+    public ListedKey withoutValue() {
+        return new ListedKey(key, metadata, Optional.empty(), Bytes.EMPTY, historyBytes);
     }
 
     public ListedKey withHistoryBytes(int bytes) {

@@ -16,12 +16,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Lists keys across all partitions, with one request to each lane that leads any of them. For partitions without a
- * response, it finds the actual leader and retries until the page is complete.
+ * Lists keys across all partitions, or in the one partition of a group. It sends one request to each lane that leads
+ * any of them. For partitions without a response, it finds the actual leader and retries until the page is complete.
  */
 public final class ClusterKeyListing implements KeyListing {
     private static final long RETRY_DELAY_MILLIS = 25;
@@ -57,34 +58,38 @@ public final class ClusterKeyListing implements KeyListing {
             return Future.failedFuture(UnavailableException.noClusterMap());
         }
         long deadline = scheduler.nowMillis() + query.timeoutMillis();
-        return query.snapshot()
-                ? Future.future(new SnapshotAttempt(query, deadline, false)::run)
-                : page(query, deadline, LaneQuery.NO_SNAPSHOT);
+        if (!query.snapshot()) {
+            return page(query, deadline, LaneQuery.NO_SNAPSHOT);
+        }
+        SnapshotAttempt attempt = new SnapshotAttempt(query, deadline, false);
+        return query.small() ? attempt.runSmall() : Future.future(attempt::run);
     }
 
     private Future<Page> page(Query query, long deadline, long snapshotId) {
         // Each lane is asked only for its likely share of the page. That falls short if the keys are spread unevenly.
         // A folder may have keys in all lanes.
         boolean inShares = query.span().delimiter().isEmpty();
-        return new PageRequest(query, deadline, snapshotId, inShares)
+        return new PageRequest(query, routesFor(query), deadline, snapshotId, inShares)
                 .start()
                 .compose(merged -> inShares && merged.endsEarly()
-                        ? new PageRequest(query, deadline, snapshotId, false).start()
+                        ? new PageRequest(query, routesFor(query), deadline, snapshotId, false).start()
                         : Future.succeededFuture(merged))
                 .map(PageMerger::page);
+    }
+
+    private Routes routesFor(Query query) {
+        OptionalInt group =
+                search.map().orElseThrow().partitionOfPrefix(query.span().prefix().array());
+        return group.isPresent() ? routesTo(List.of(group.getAsInt())) : allRoutes();
     }
 
     /** Simultaneous lists share their routes, so that a list does not pay for each partition. */
     private Routes allRoutes() {
         if (recentRoutes.isEmpty() || scheduler.nowMillis() - recentRoutes.get().foundAt >= MAX_ROUTES_AGE_MILLIS) {
-            recentRoutes = Optional.of(
-                    routesTo(IntStream.range(0, partitionCount()).boxed().toList()));
+            int count = search.map().orElseThrow().partitions().size();
+            recentRoutes = Optional.of(routesTo(IntStream.range(0, count).boxed().toList()));
         }
         return recentRoutes.get();
-    }
-
-    private int partitionCount() {
-        return search.map().orElseThrow().partitions().size();
     }
 
     private Routes routesTo(List<Integer> partitions) {
@@ -94,19 +99,20 @@ public final class ClusterKeyListing implements KeyListing {
             byLane.computeIfAbsent(new Lane(leader, transport.laneOf(leader, partition)), lane -> new ArrayList<>())
                     .add(partition);
         }
-        return new Routes(byLane, partitions.stream().anyMatch(search::isUnavailable), scheduler.nowMillis());
+        boolean anyUnavailable = partitions.stream().anyMatch(search::isUnavailable);
+        return new Routes(byLane, partitions.size(), anyUnavailable, scheduler.nowMillis());
     }
 
     private record Lane(int worker, String name) {}
 
-    private record Routes(Map<Lane, List<Integer>> lanes, boolean anyUnavailable, long foundAt) {}
+    private record Routes(Map<Lane, List<Integer>> lanes, int partitions, boolean anyUnavailable, long foundAt) {}
 
     /** Marks all lanes until none has changed between two rounds, and then lists the keys as of these marks. */
     private final class SnapshotAttempt {
         private final Query query;
         private final long deadline;
         private final long id = random.getAsLong() | 1;
-        private final Map<Lane, List<Integer>> lanes = allRoutes().lanes;
+        private final Routes routes;
         private final PageMerger measured;
         private boolean knownToFit;
 
@@ -114,7 +120,19 @@ public final class ClusterKeyListing implements KeyListing {
             this.knownToFit = knownToFit;
             this.query = query;
             this.deadline = deadline;
+            this.routes = routesFor(query);
             this.measured = new PageMerger(query);
+        }
+
+        /** The request for the page is also the second round of marks, and their end. One lane needs no first round. */
+        Future<Page> runSmall() {
+            boolean hasOneLane = routes.lanes.size() == 1;
+            Future<?> marked = hasOneLane ? Future.succeededFuture() : markAll(Step.MARK);
+            long markId = hasOneLane ? LaneQuery.OWN_MARK : id;
+            return marked.compose(done -> new PageRequest(query, routes, deadline, markId, false).start())
+                    .map(PageMerger::page)
+                    .onFailure(cause -> markAll(Step.END))
+                    .otherwise(Page.TOO_LARGE);
         }
 
         void run(Promise<Page> done) {
@@ -132,7 +150,7 @@ public final class ClusterKeyListing implements KeyListing {
             long pauseMillis = RETRY_DELAY_MILLIS + waitedMillis() / WAIT_PER_PAUSE;
             if (measured.page().more()) {
                 done.complete(Page.TOO_LARGE);
-            } else if (scheduler.nowMillis() + pauseMillis < deadline && !allRoutes().anyUnavailable) {
+            } else if (scheduler.nowMillis() + pauseMillis < deadline && !routesFor(query).anyUnavailable) {
                 scheduler.schedule(pauseMillis, () -> new SnapshotAttempt(query, deadline, knownToFit).run(done));
             } else {
                 done.fail(new UnavailableException("No snapshot: a leader is not ready, or the keys are too busy."));
@@ -173,7 +191,7 @@ public final class ClusterKeyListing implements KeyListing {
         private Future<List<Answer>> markAll(Step step) {
             long millisLeft = step == Step.END ? FIRST_REPEAT_MILLIS : Math.max(1, deadline - scheduler.nowMillis());
             List<Future<Answer>> answers = new ArrayList<>();
-            lanes.forEach((lane, partitions) -> {
+            routes.lanes.forEach((lane, partitions) -> {
                 SnapshotMark mark =
                         new SnapshotMark(new LaneQuery(partitions, query.span(), 0, query.values(), id), step);
                 Future<Answer> sent = transport.mark(lane.worker, mark, Math.min(FIRST_REPEAT_MILLIS, millisLeft));
@@ -201,14 +219,17 @@ public final class ClusterKeyListing implements KeyListing {
     private final class PageRequest {
         private final Query query;
         private final long deadline;
+        private final Routes firstRoutes;
         private final PageMerger merger;
         private final long snapshotId;
         private final boolean inShares;
 
         private final Promise<PageMerger> done = Promise.promise();
-        private int missing = partitionCount();
+        private int missing;
 
-        PageRequest(Query query, long deadline, long snapshotId, boolean inShares) {
+        PageRequest(Query query, Routes routes, long deadline, long snapshotId, boolean inShares) {
+            this.firstRoutes = routes;
+            this.missing = routes.partitions;
             this.snapshotId = snapshotId;
             this.inShares = inShares;
             this.query = query;
@@ -220,7 +241,7 @@ public final class ClusterKeyListing implements KeyListing {
             Scheduler.Cancellable timer = scheduler.schedule(
                     millisLeft(),
                     () -> fail("Cannot list keys: no leader is ready for " + missing + " of the partitions."));
-            fetch(allRoutes());
+            fetch(firstRoutes);
             return done.future().onComplete(result -> timer.cancel());
         }
 
@@ -235,8 +256,8 @@ public final class ClusterKeyListing implements KeyListing {
 
         private void fetch(int worker, List<Integer> partitions) {
             int limit =
-                    inShares ? KeyHash.likelyShare(query.limit(), partitions.size(), partitionCount()) : query.limit();
-            LaneQuery asked = new LaneQuery(partitions, query.span(), limit, query.values(), snapshotId);
+                    inShares ? KeyHash.likelyShare(query.limit(), partitions.size(), firstRoutes.partitions) : query.limit();
+            LaneQuery asked = new LaneQuery(partitions, query.span(), limit, query.values(), snapshotId, query.small());
             Promise<LanePage> response = Promise.promise();
             send(worker, asked, Math.min(FIRST_REPEAT_MILLIS, 1 + query.timeoutMillis() / 2), response);
             search.whileLeading(worker, partitions, response.future())

@@ -1,6 +1,7 @@
 package io.trivet.core.listing;
 
 import io.trivet.core.data.KeySpan;
+import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.routing.UnavailableException;
 import io.vertx.core.Future;
@@ -11,6 +12,11 @@ import java.util.List;
 public interface KeyListing {
     /** A snapshot with more keys is read in several pages. */
     int SNAPSHOT_PAGE_KEYS = 2_000;
+
+    /** The limits of a small query. */
+    int SMALL_KEYS = 128;
+
+    int SMALL_BYTES = KeyState.Content.LARGE_BYTES;
 
     /**
      * Returns the next matching keys in order, without deleted or expired keys. A page never skips a key. It may
@@ -25,8 +31,30 @@ public interface KeyListing {
      * @param values whether to include values
      * @param bytes the approximate size limit of the page
      * @param snapshot whether the page shows one moment. Then {@code more} means too large, even without any items.
+     * @param small whether the query gives up with {@link Page#TOO_LARGE} rather than become costly. That happens if a
+     *     lane has more than {@link #SMALL_BYTES}, or if a snapshot does not succeed at once. It needs cluster version 4.
      */
-    record Query(KeySpan span, int limit, boolean values, int bytes, boolean snapshot, long timeoutMillis) {}
+    record Query(
+            KeySpan span, int limit, boolean values, int bytes, boolean snapshot, long timeoutMillis, boolean small) {
+        public Query(KeySpan span, int limit, boolean values, int bytes, boolean snapshot, long timeoutMillis) {
+            this(span, limit, values, bytes, snapshot, timeoutMillis, false);
+        }
+
+        public Query asSmall() {
+            return new Query(
+                    span,
+                    Math.min(limit, SMALL_KEYS),
+                    values,
+                    Math.min(bytes, SMALL_BYTES),
+                    snapshot,
+                    timeoutMillis,
+                    true);
+        }
+
+        public Query withTimeoutMillis(long millis) {
+            return new Query(span, limit, values, bytes, snapshot, millis, small);
+        }
+    }
 
     /**
      * Keys and folders in the span's order.

@@ -28,9 +28,9 @@ import java.util.function.Supplier;
 /**
  * Lists the keys of the partitions that a lane leads.
  *
- * <p>The database of a verified leader has the chosen row of every key that is not dirty. Dirty and expired keys are
- * read like a client's GET instead. The leadership is confirmed after the database query, so each item is linearizable,
- * and so is the absence of other keys.
+ * <p>The keys come from the {@link FolderCache}, or else from the {@link StoredKeys}. Doubtful and expired keys are read
+ * like a client's GET instead. The leadership is confirmed afterwards, so each item is linearizable, and so is the
+ * absence of other keys.
  */
 public final class LaneKeyListing {
     private static final long READ_TIMEOUT_MILLIS = 5_000;
@@ -45,13 +45,18 @@ public final class LaneKeyListing {
     private static final int KEYS_PER_ENTRY = 4;
 
     private final LaneSnapshots snapshots;
+    private final StoredKeys stored;
+    private final FolderCache folders;
     private final Supplier<Optional<LaneReplicas>> replicas;
     private final Scheduler scheduler;
     private LeaderGroup lastLeaders;
+    private long lastOwnMark = LaneQuery.OWN_MARK;
 
     /** @param replicas returns empty while the lane has none */
     public LaneKeyListing(Supplier<Optional<LaneReplicas>> replicas, Scheduler scheduler) {
         this.snapshots = new LaneSnapshots(scheduler);
+        this.stored = new StoredKeys(() -> replicas.get().orElseThrow().storage());
+        this.folders = new FolderCache(stored, scheduler);
         this.replicas = replicas;
         this.scheduler = scheduler;
         this.lastLeaders = new LeaderGroup(List.of(), this::verifiedLeader, scheduler);
@@ -59,21 +64,40 @@ public final class LaneKeyListing {
 
     /** Lists the requested partitions that have a verified leader in this lane. The response names the others. */
     public Future<LanePage> list(LaneQuery request) {
+        return request.small() && request.needsMark() ? listSmallSnapshot(request) : listPage(request);
+    }
+
+    /** Takes the last round of marks, the page and the end of the mark in one step. */
+    private Future<LanePage> listSmallSnapshot(LaneQuery request) {
+        boolean ownsMark = request.snapshotId() == LaneQuery.OWN_MARK;
+        LaneQuery query = ownsMark ? request.withSnapshotId(lastOwnMark += 2) : request;
+        SnapshotMark mark = new SnapshotMark(query, SnapshotMark.Step.MARK);
+        return (ownsMark ? mark(mark).compose(first -> mark(mark)) : mark(mark))
+                .compose(answer -> answer.unchanged() ? listPage(query) : Future.failedFuture("the keys have changed"))
+                .andThen(done -> snapshots.drop(query.snapshotId()));
+    }
+
+    private Future<LanePage> listPage(LaneQuery request) {
         snapshots.release(request.snapshotId());
         LeaderGroup leaders = leadersOf(request);
         if (leaders.partitions().isEmpty()) {
             return Future.succeededFuture(new LanePage(List.of(), false, leaders.skipped()));
         }
         int limit = request.span().delimiter().isEmpty() ? request.limit() : KEYS_PER_ENTRY * KEYS_PER_ENTRY;
-        Map<Bytes, Optional<ListedKey>> replaced =
-                snapshots.replacedKeys(request).orElse(Map.of());
-        return new Scan(replicas.get().orElseThrow(), leaders, request, replaced, scheduler)
-                .list(request.span(), limit, new LinkedHashSet<>(), 1)
+        return folders.find(leaders, request)
+                .onSuccess(folder -> leaders.env().listener().onListed(folder.isPresent()))
+                .compose(folder -> new Scan(leaders, request, folder).list(request.span(), limit, 1))
                 .compose(page -> leaders.confirm().map(page))
                 .compose(page ->
                         !request.needsMark() || snapshots.replacedKeys(request).isPresent()
-                                ? Future.succeededFuture(new LanePage(page.items(), page.hasMore(), leaders.skipped()))
+                                ? Future.succeededFuture(toResponse(page, request, leaders))
                                 : Future.failedFuture("the snapshot's mark is lost"));
+    }
+
+    private static LanePage toResponse(ListPage page, LaneQuery request, LeaderGroup leaders) {
+        boolean isTooLarge = request.small()
+                && page.items().stream().mapToLong(ListedKey::bytes).sum() >= KeyListing.SMALL_BYTES;
+        return new LanePage(isTooLarge ? List.of() : page.items(), isTooLarge || page.hasMore(), leaders.skipped());
     }
 
     /** Fails unless each partition has a verified leader in this lane, because only such a leader knows all intents. */
@@ -92,27 +116,33 @@ public final class LaneKeyListing {
                 : Future.succeededFuture(snapshots.mark(mark, map.get(), leaders));
     }
 
-    /** @param replaced overrides the present state of keys in a snapshot (N3). It grows during the scan. */
-    private record Scan(
-            LaneReplicas lane,
-            LeaderGroup leaders,
-            LaneQuery request,
-            Map<Bytes, Optional<ListedKey>> replaced,
-            Scheduler scheduler) {
-        Future<ListPage> list(KeySpan span, int limit, Set<ListedKey> entries, int queries) {
-            // A key that is dirty before the query may be missing or outdated in its result. A key that is dirty after
-            // the query may be there with a row that is never chosen.
-            NavigableSet<Bytes> dirty = leaders.dirtyKeys(span);
-            Future<ListPage> query =
-                    lane.storage().list(leaders.partitions(), span, limit, request.includeValues() ? MAX_BYTES : 0);
-            return query.compose(stored -> {
-                        dirty.addAll(leaders.dirtyKeys(span));
-                        replaced.keySet().stream().filter(span::contains).forEach(dirty::add);
-                        return correct(stored, dirty, scheduler.wallClockMillis(), this::read);
+    /** The queries and reads for one page. */
+    private final class Scan {
+        private final LeaderGroup leaders;
+        private final LaneQuery request;
+        private final Optional<CachedFolder> folder;
+        private final Set<ListedKey> entries = new LinkedHashSet<>();
+
+        /** Overrides the present state of keys in a snapshot (N3). It grows during the scan. */
+        private final Map<Bytes, Optional<ListedKey>> replaced;
+
+        Scan(LeaderGroup leaders, LaneQuery request, Optional<CachedFolder> folder) {
+            this.leaders = leaders;
+            this.request = request;
+            this.folder = folder;
+            this.replaced = snapshots.replacedKeys(request).orElse(Map.of());
+        }
+
+        Future<ListPage> list(KeySpan span, int limit, int queries) {
+            Future<ListPage> query = query(span, limit);
+            return query.compose(found -> {
+                        NavigableSet<Bytes> changed = new TreeSet<>(span.order());
+                        replaced.keySet().stream().filter(span::contains).forEach(changed::add);
+                        return correct(found, changed, scheduler.wallClockMillis(), this::read);
                     })
                     .compose(page -> {
                         if (page.items().isEmpty() && page.hasMore()) {
-                            return list(span.afterKey(lastKey(query.result())), request.limit(), entries, queries + 1);
+                            return list(span.afterKey(query.result().lastKey()), request.limit(), queries + 1);
                         } else if (span.delimiter().isEmpty()) {
                             return Future.succeededFuture(page);
                         }
@@ -121,9 +151,15 @@ public final class LaneKeyListing {
                         int next = Math.min(KEYS_PER_ENTRY * (entries.size() - before), request.limit() - before);
                         ListPage all = toPage(List.copyOf(entries), entries.size() >= request.limit());
                         return page.hasMore() && !all.hasMore() && queries < MAX_QUERIES
-                                ? list(span.afterEntry(lastKey(page)), next, entries, queries + 1)
+                                ? list(span.afterEntry(page.lastKey()), next, queries + 1)
                                 : Future.succeededFuture(toPage(List.copyOf(entries), page.hasMore()));
                     });
+        }
+
+        private Future<ListPage> query(KeySpan span, int limit) {
+            int maxBytes = request.small() ? KeyListing.SMALL_BYTES : MAX_BYTES;
+            return folder.map(cached -> Future.succeededFuture(cached.page(span, limit, request.includeValues())))
+                    .orElseGet(() -> stored.read(leaders, span, limit, request.includeValues() ? maxBytes : 0));
         }
 
         private Future<Optional<ListedKey>> read(Bytes key) {
@@ -134,36 +170,48 @@ public final class LaneKeyListing {
             }
             Operation.Action get =
                     request.span().withDeleted() ? Operation.Action.Get.WITH_HISTORY : new Operation.Action.Get();
-            return leaders.leaderOf(lane.map().orElseThrow().partitionOf(key.array()))
-                    .execute(key, get, scheduler.nowMillis() + READ_TIMEOUT_MILLIS)
+            int partition =
+                    replicas.get().flatMap(LaneReplicas::map).orElseThrow().partitionOf(key.array());
+            Leader leader = leaders.leaderOf(partition);
+            return leader.execute(key, get, scheduler.nowMillis() + READ_TIMEOUT_MILLIS)
                     .compose(LaneKeyListing::rowOf)
+                    .onSuccess(found -> endDoubt(leader, key))
                     .map(found -> found.flatMap(row -> request.span().itemOf(key, row, request.includeValues())))
                     .map(present -> replaced.getOrDefault(key, present));
         }
-    }
 
-    private static Bytes lastKey(ListPage stored) {
-        return stored.items().get(stored.items().size() - 1).key();
-    }
-
-    private LeaderGroup leadersOf(LaneQuery request) {
-        if (!lastLeaders.serves(request.partitions())) {
-            lastLeaders = new LeaderGroup(request.partitions(), this::verifiedLeader, scheduler);
+        /** The result of the read would not do, because a write of the same batch may have followed it. */
+        private void endDoubt(Leader leader, Bytes key) {
+            if (folder.isPresent() && leaders.isUnchanged() && leader.cache().isKnown(key)) {
+                folders.update(
+                        leader.leadership().partition(), key, leader.cache().knownRow(key));
+            }
         }
-        return lastLeaders;
+    }
+
+    /** The group of a single partition is cheap to make, and must not displace that of all partitions. */
+    private LeaderGroup leadersOf(LaneQuery request) {
+        if (lastLeaders.serves(request.partitions())) {
+            return lastLeaders;
+        }
+        LeaderGroup leaders = new LeaderGroup(request.partitions(), this::verifiedLeader, scheduler);
+        if (request.partitions().size() > 1) {
+            lastLeaders = leaders;
+        }
+        return leaders;
     }
 
     private Optional<Leader> verifiedLeader(int partition) {
         return replicas.get().flatMap(lane -> lane.activeLeader(partition)).filter(LeaderGroup::isVerified);
     }
 
-    /** Reads the dirty and expired keys again. Fails if any read fails, because a listing must not have gaps. */
+    /** Reads the dirty, doubtful and expired keys again. Fails if a read fails, because a list must not have gaps. */
     static Future<ListPage> correct(
             ListPage stored,
             NavigableSet<Bytes> dirty,
             long wallClockMillis,
             Function<Bytes, Future<Optional<ListedKey>>> reader) {
-        Set<Bytes> doubtful = new TreeSet<>(stored.hasMore() ? dirty.headSet(lastKey(stored), true) : dirty);
+        Set<Bytes> doubtful = new TreeSet<>(stored.hasMore() ? dirty.headSet(stored.lastKey(), true) : dirty);
         List<ListedKey> items = new ArrayList<>();
         for (ListedKey item : stored.items()) {
             if (item.expiresAt() <= wallClockMillis) {

@@ -58,7 +58,7 @@ final class LaneSnapshots {
     SnapshotMark.Answer mark(SnapshotMark request, ClusterMap map, LeaderGroup group) {
         long id = request.query().snapshotId();
         if (request.step() == SnapshotMark.Step.HOLD && scheduler.nowMillis() >= nextHoldAt) {
-            hold(id, envOf(group));
+            hold(id, group.env());
         } else {
             release(id);
         }
@@ -74,16 +74,11 @@ final class LaneSnapshots {
         return new SnapshotMark.Answer(unchanged, Math.max(0, waitEnd - scheduler.nowMillis()));
     }
 
-    private static ReplicaEnvironment envOf(LeaderGroup group) {
-        return group.leaders().get(0).leadership().env();
-    }
-
     /** Returns the marked state of the keys that have changed since, or empty if a change may have gone unseen (N4). */
     Optional<Map<Bytes, Optional<ListedKey>>> replacedKeys(LaneQuery query) {
         return Optional.ofNullable(marks.get(query.snapshotId()))
                 .filter(mark -> mark.query.partitions().equals(query.partitions()))
-                .filter(mark -> mark.group.leaders().stream()
-                        .allMatch(each -> each.observers().contains(mark)))
+                .filter(mark -> mark.group.isUnchanged())
                 .map(mark -> mark.replaced);
     }
 
@@ -211,7 +206,7 @@ final class LaneSnapshots {
             boolean renews = operation.action() instanceof Action.OnLock || operation.action() instanceof Action.Touch;
             if (renews
                     && scheduler.nowMillis() - holdStart
-                            >= envOf(group).timeLimits().withDistance(MAX_RENEWAL_HOLD_MILLIS)) {
+                            >= group.env().timeLimits().withDistance(MAX_RENEWAL_HOLD_MILLIS)) {
                 return false;
             }
             return operation.action() instanceof TransactionStep.WriteIntent claim
@@ -225,7 +220,7 @@ final class LaneSnapshots {
         @Override
         public Optional<Future<Void>> holdOn(Bytes key, Row next) {
             long now = scheduler.wallClockMillis();
-            long millis = envOf(group).timeLimits().blockedMillis();
+            long millis = group.env().timeLimits().blockedMillis();
             return currentHold()
                     .filter(any -> next.state().intent().isEmpty())
                     .filter(any -> knownRow(key)

@@ -2,7 +2,7 @@ package io.trivet.core.listing;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.leader.Leader;
-import io.trivet.core.data.Ballot;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.vertx.core.Future;
@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import java.util.function.IntFunction;
 
 /**
- * The verified leaders of some partitions in one lane, each under one ballot. Most lists ask for the same partitions,
- * so they share a group and its confirmations.
+ * The verified leaders of some partitions in one lane, for as long as no other leader can have written. Most lists
+ * ask for the same partitions, so they share a group and its confirmations.
  */
 final class LeaderGroup {
 
@@ -25,7 +25,7 @@ final class LeaderGroup {
     private final List<Integer> partitions = new ArrayList<>();
     private final List<Integer> skipped = new ArrayList<>();
     private final List<Leader> leaders = new ArrayList<>();
-    private final List<Ballot> ballots = new ArrayList<>();
+    private final List<Integer> generations = new ArrayList<>();
     private final Map<Integer, Leader> byPartition = new HashMap<>();
     private Optional<Future<Void>> nextConfirmation = Optional.empty();
 
@@ -38,7 +38,7 @@ final class LeaderGroup {
             } else if (byPartition.put(partition, leader.get()) == null) {
                 partitions.add(partition);
                 leaders.add(leader.get());
-                ballots.add(leader.get().leadership().ballot());
+                generations.add(leader.get().observers().generation());
             }
         }
     }
@@ -60,6 +60,12 @@ final class LeaderGroup {
         return leaders;
     }
 
+    /** Requires at least one leader. */
+    ReplicaEnvironment env() {
+        return leaders.get(0).leadership().env();
+    }
+
+    /** Returns null if the partition is not in this group. */
     Leader leaderOf(int partition) {
         return byPartition.get(partition);
     }
@@ -69,10 +75,10 @@ final class LeaderGroup {
         return skipped.isEmpty() && partitions.equals(requested) && isUnchanged();
     }
 
-    private boolean isUnchanged() {
+    /** The ballots would not tell that. A leader learns of a leader in between only after it has a new ballot. */
+    boolean isUnchanged() {
         for (int i = 0; i < leaders.size(); i++) {
-            if (!isVerified(leaders.get(i))
-                    || !leaders.get(i).leadership().ballot().equals(ballots.get(i))) {
+            if (leaders.get(i).observers().generation() != generations.get(i)) {
                 return false;
             }
         }

@@ -19,6 +19,7 @@ public final class PageMerger {
     private final Query query;
     private final NavigableMap<Bytes, ListedKey> items;
     private long bytes;
+    private boolean isRefused;
     private Optional<Bytes> lastCompleteKey = Optional.empty();
 
     public PageMerger(Query query) {
@@ -27,6 +28,7 @@ public final class PageMerger {
     }
 
     public void add(LanePage listed) {
+        isRefused |= query.small() && listed.hasMore() && listed.items().isEmpty();
         // Several lanes may list the same folder.
         listed.items().forEach(item -> items.put(item.key(), item));
         if (listed.hasMore() && !listed.items().isEmpty()) {
@@ -56,11 +58,14 @@ public final class PageMerger {
     /** Whether more keys follow, although the page has room for them. */
     boolean endsEarly() {
         return lastCompleteKey.isPresent()
+                && !isRefused
                 && items.size() < query.limit()
                 && bytes < Math.min(query.bytes(), LARGE_PAGE_BYTES);
     }
 
     public KeyListing.Page page() {
-        return new KeyListing.Page(List.copyOf(items.values()), lastCompleteKey.isPresent());
+        return isRefused
+                ? KeyListing.Page.TOO_LARGE
+                : new KeyListing.Page(List.copyOf(items.values()), lastCompleteKey.isPresent());
     }
 }

@@ -4,7 +4,6 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.data.Author;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Decision;
-import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.history.HistoryRules;
@@ -14,6 +13,7 @@ import io.trivet.core.listing.KeyListing.Page;
 import io.trivet.core.listing.KeyListing.Query;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.RoundTrips;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
@@ -47,6 +47,8 @@ public final class ClusterCalls {
     /** A page asks every partition, but each costs much less than an operation. */
     private static final int OPERATIONS_PER_PAGE = 16;
 
+    private static final int OPERATIONS_PER_SMALL_LIST = 4;
+
     /** The estimated memory for one listed key without its value, as objects plus JSON. */
     private static final int BYTES_PER_LISTED_KEY = 512;
 
@@ -54,6 +56,8 @@ public final class ClusterCalls {
 
     /** Transactions and pages have several leaders. A queue compares their latency only with others of their kind. */
     private static final int SEVERAL_LEADERS = -1;
+
+    private static final int SMALL_LISTS = -2;
 
     private static final long RETRY_MILLIS = 200;
 
@@ -290,9 +294,41 @@ public final class ClusterCalls {
         });
     }
 
-    /** Most snapshots are small, so the first attempt reserves only the memory of a page. */
-    Future<Page> snapshot(Caller caller, KeySpan span, boolean values, int maxKeys, int maxBytes, long timeoutMillis) {
-        long deadline = scheduler.nowMillis() + timeoutMillis;
+    Future<Page> list(Caller caller, Query query, int pageBytes) {
+        return smallFirst(
+                caller,
+                query,
+                millis -> page(
+                        caller, pageBytes, millis, left -> backend.listing().page(query.withTimeoutMillis(left))));
+    }
+
+    /** Most lists are small, so they first run in the request's own turn, like the read of a small value. */
+    private Future<Page> smallFirst(Caller caller, Query query, LongFunction<Future<Page>> large) {
+        if (!query.span().after().isEmpty()
+                || backend.cluster().map().filter(ClusterMap::hasFourthVersion).isEmpty()) {
+            return large.apply(query.timeoutMillis());
+        } else if (caller.turn().isIn(queues.requests)) {
+            caller.turn().weigh(OPERATIONS_PER_SMALL_LIST);
+        }
+        long start = scheduler.nowMillis();
+        return caller.timeline()
+                .measure("list", backend.listing().page(query.asSmall()))
+                .compose(page -> {
+                    if (page.more() && page.items().size() < query.limit()) {
+                        return large.apply(Math.max(1, start + query.timeoutMillis() - scheduler.nowMillis()));
+                    }
+                    caller.turn().recordLatency(SMALL_LISTS, loadMillis(start, 0), OPERATIONS_PER_SMALL_LIST);
+                    return Future.succeededFuture(page);
+                });
+    }
+
+    Future<Page> snapshot(Caller caller, Query query) {
+        return smallFirst(caller, query, millis -> largeSnapshot(caller, query.withTimeoutMillis(millis)));
+    }
+
+    /** The first attempt reserves only the memory of a page. */
+    private Future<Page> largeSnapshot(Caller caller, Query query) {
+        long deadline = scheduler.nowMillis() + query.timeoutMillis();
         BiFunction<Integer, Integer, Future<Page>> attempt = (keys, bytes) -> transfer(
                 caller,
                 new Work(Work.Kind.SNAPSHOT, OPERATIONS_PER_PAGE, bytes / 2, 0),
@@ -301,11 +337,11 @@ public final class ClusterCalls {
                 turn -> caller.timeline()
                         .measure(
                                 "list",
-                                backend.listing().page(new Query(span, keys, values, bytes, true, turn.millisLeft())))
+                                backend.listing().page(new Query(query.span(), keys, query.values(), bytes, true, turn.millisLeft())))
                         .andThen(done -> turn.recordWait(SEVERAL_LEADERS)));
-        int smallBytes = Math.min(maxBytes, WorkerStorageClient.MAX_PAGE_BYTES);
+        int smallBytes = Math.min(query.bytes(), WorkerStorageClient.MAX_PAGE_BYTES);
         return attempt.apply(KeyListing.SNAPSHOT_PAGE_KEYS, smallBytes)
-                .compose(page -> page.more() ? attempt.apply(maxKeys, maxBytes) : Future.succeededFuture(page));
+                .compose(page -> page.more() ? attempt.apply(query.limit(), query.bytes()) : Future.succeededFuture(page));
     }
 
     private <T> Future<T> transfer(

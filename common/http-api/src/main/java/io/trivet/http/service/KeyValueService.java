@@ -210,13 +210,8 @@ public final class KeyValueService {
 
     public Future<ResultPage> list(Caller caller, KeySpan span, ListParameters page, int bytes, long timeoutMillis) {
         caller.requireList(span.prefix());
-        KeySpan rest = span.afterEntry(page.after());
-        return calls.page(
-                        caller,
-                        ClusterCalls.pageBytes(page),
-                        timeoutMillis,
-                        left -> backend.listing()
-                                .page(new Query(rest, page.limit(), page.values(), bytes, false, left)))
+        Query query = new Query(span.afterEntry(page.after()), page.limit(), page.values(), bytes, false, timeoutMillis);
+        return calls.list(caller, query, ClusterCalls.pageBytes(page))
                 .map(ResultPage::of)
                 .recover(OutcomeMapper::mapUnavailable);
     }
@@ -225,7 +220,7 @@ public final class KeyValueService {
     public Future<List<ListedKey>> snapshot(Caller caller, KeySpan span, boolean values, long timeoutMillis) {
         caller.requireList(span.prefix());
         int maxBytes = settings.sizes().batch();
-        return calls.snapshot(caller, span, values, MAX_SNAPSHOT_KEYS, maxBytes, timeoutMillis)
+        return calls.snapshot(caller, new Query(span, MAX_SNAPSHOT_KEYS, values, maxBytes, true, timeoutMillis))
                 .recover(OutcomeMapper::mapUnavailable)
                 .compose(page -> page.more()
                         ? Future.failedFuture(new ProblemException(

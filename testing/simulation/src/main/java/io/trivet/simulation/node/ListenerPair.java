@@ -53,6 +53,12 @@ record ListenerPair(ConsensusListener first, ConsensusListener second) implement
     }
 
     @Override
+    public void onListed(boolean isCached) {
+        first.onListed(isCached);
+        second.onListed(isCached);
+    }
+
+    @Override
     public void onVerified(int partition, Ballot ballot) {
         first.onVerified(partition, ballot);
         second.onVerified(partition, ballot);

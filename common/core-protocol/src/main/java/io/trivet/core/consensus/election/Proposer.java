@@ -197,7 +197,7 @@ public final class Proposer {
         return new ReplicaRequest.Confirm(List.of(partitionBallot()));
     }
 
-    ReplicaRequest.PartitionBallot partitionBallot() {
+    public ReplicaRequest.PartitionBallot partitionBallot() {
         return new ReplicaRequest.PartitionBallot(partition, ballot);
     }
 

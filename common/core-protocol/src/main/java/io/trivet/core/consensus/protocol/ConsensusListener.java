@@ -27,6 +27,9 @@ public interface ConsensusListener {
     /** An intent has outlasted its patience, so its leader tries to end it. The gateway is slow or has died. */
     default void onIntentOverdue(int partition) {}
 
+    /** The lane serves its part of a list. */
+    default void onListed(boolean isCached) {}
+
     default void onVerified(int partition, Ballot ballot) {}
 
     /** The next voters have all chosen rows, so the replica change may complete. */

@@ -74,7 +74,8 @@ public interface ReplicaStorage {
 
     /**
      * Lists the keys with values in order across the partitions. Recently expired keys are included, because only the
-     * leader may decide that a key has expired. The delimiter is ignored.
+     * leader may decide that a key has expired. A key with an intent is {@linkplain ListedKey#doubtful doubtful}, with
+     * or without a value. The delimiter is ignored.
      *
      * @param valueBytes the page ends once its values reach this size; 0 lists no values
      */
@@ -140,6 +141,10 @@ public interface ReplicaStorage {
     record ListPage(List<ListedKey> items, boolean hasMore) {
         public ListPage {
             items = List.copyOf(items);
+        }
+
+        public Bytes lastKey() {
+            return items.get(items.size() - 1).key();
         }
     }
 

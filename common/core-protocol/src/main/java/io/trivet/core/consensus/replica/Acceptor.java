@@ -220,7 +220,7 @@ public final class Acceptor {
     }
 
     /** A removed replica has dropped its rows, so it would support a leader that has lost one (D1). */
-    private Optional<ReplicaResponse> refusal(Ballot ballot) {
+    Optional<ReplicaResponse> refusal(Ballot ballot) {
         if (hasPromised(ballot) && (wasRemoved() || awaitsWipe())) {
             return Optional.of(new ReplicaResponse.WrongEpoch(state.config()));
         }

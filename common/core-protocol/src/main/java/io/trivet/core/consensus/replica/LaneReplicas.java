@@ -85,6 +85,9 @@ public final class LaneReplicas {
         if (request instanceof ReplicaRequest.Confirm confirm) {
             return storage.checkFence().map(fenceHeld -> new ReplicaResponse.Confirmed(refusedBallots(confirm)));
         }
+        if (request instanceof ReplicaRequest.ListSpan list) {
+            return listAsWitness(list);
+        }
         PartitionReplica replica = replica(request.partition());
         if (request instanceof ReplicaRequest.Prepare prepare && !replica.hasConfig() && isOutdated(prepare)) {
             return Future.succeededFuture(
@@ -93,6 +96,22 @@ public final class LaneReplicas {
         return request instanceof ReplicaRequest.ProbeLeader probe
                 ? replica.answerProbe(probe.needsQuorum())
                 : replica.handle(request);
+    }
+
+    /** Checks the promises also after the query, because a replica may be removed and drop its rows meanwhile. */
+    private Future<ReplicaResponse> listAsWitness(ReplicaRequest.ListSpan list) {
+        List<Integer> partitions = list.ballots().stream()
+                .map(ReplicaRequest.PartitionBallot::partition)
+                .toList();
+        return requireServed(list.ballots())
+                .compose(served -> storage.list(partitions, list.span(), list.limit(), 0))
+                .compose(page -> requireServed(list.ballots()).map(new ReplicaResponse.SpanPage(page)));
+    }
+
+    private Future<Void> requireServed(List<ReplicaRequest.PartitionBallot> ballots) {
+        return ballots.stream().allMatch(each -> replica(each.partition()).answersQueries(each.ballot()))
+                ? Future.succeededFuture()
+                : Future.failedFuture("the replica does not serve this ballot");
     }
 
     /** The database must shut out release 1.2 before it holds a commit's time. The leader sends the row again. */

@@ -61,6 +61,10 @@ final class PartitionReplica {
         return acceptor.hasPromised(ballot);
     }
 
+    boolean answersQueries(Ballot ballot) {
+        return acceptor.refusal(ballot).isEmpty();
+    }
+
     /** A candidate counts as a busy leader. Otherwise each slow election would be overtaken by the next voter's. */
     Future<ReplicaResponse> answerProbe(boolean needsQuorum) {
         Optional<Leader> leading =

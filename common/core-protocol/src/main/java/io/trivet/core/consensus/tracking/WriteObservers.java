@@ -17,10 +17,14 @@ public final class WriteObservers {
     /** Copied for each change, so that an observer can remove itself during a call. */
     private List<Observer> observers = List.of();
 
+    private int generation;
+
     /** Sees each row before and after its replication, and may delay it. */
     public interface Observer {
         /** The key's next row is not sent before the future succeeds. The observer must limit that time. */
-        Optional<Future<Void>> holdOn(Bytes key, Row row);
+        default Optional<Future<Void>> holdOn(Bytes key, Row row) {
+            return Optional.empty();
+        }
 
         /** The leader does not start the operation, and its gateway sends it again once the future has succeeded. */
         default Optional<Future<Void>> holdOn(Operation operation) {
@@ -53,6 +57,12 @@ public final class WriteObservers {
 
     public void clear() {
         observers = List.of();
+        generation++;
+    }
+
+    /** Changes whenever the leader removes all observers. */
+    public int generation() {
+        return generation;
     }
 
     /** A write waits for one observer only, so that their delays cannot add up. */

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /** A worker's partitions in memory, with synchronous versions of the {@link ReplicaStorage} operations. */
 public final class InMemoryRows {
@@ -151,7 +152,9 @@ public final class InMemoryRows {
                 .flatMap(partition -> entries(partition).stream())
                 .filter(entry -> span.contains(entry.key()))
                 .sorted(Comparator.comparing(Row.Entry::key, span.order()))
-                .flatMap(entry -> span.itemOf(entry.key(), entry.row(), valueBytes > 0).stream())
+                .flatMap(entry -> entry.row().state().intent().isPresent()
+                        ? Stream.of(ListedKey.doubtful(entry.key()))
+                        : span.itemOf(entry.key(), entry.row(), valueBytes > 0).stream())
                 .toList();
         int count = 0;
         for (long bytes = 0; count < Math.min(limit, all.size()) && (valueBytes == 0 || bytes < valueBytes); count++) {

@@ -1,0 +1,106 @@
+package io.trivet.core.listing;
+
+import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
+import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.Row;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** All keys with one prefix in some partitions of a lane. A key whose state is not known here is doubtful. */
+final class CachedFolder {
+    /** Estimates for the objects. A folder in a single partition has its own {@link LeaderGroup}. */
+    private static final int BYTES_PER_FOLDER = 700;
+
+    private static final int BYTES_PER_KEY = 400;
+
+    private final LeaderGroup leaders;
+    private final Bytes prefix;
+    private final boolean hasValues;
+    private final NavigableMap<Bytes, ListedKey> items = new TreeMap<>();
+    private final Promise<Void> loaded = Promise.promise();
+    private long bytes;
+
+    CachedFolder(LeaderGroup leaders, Bytes prefix, boolean hasValues) {
+        this.leaders = leaders;
+        this.prefix = prefix;
+        this.hasValues = hasValues;
+        this.bytes = BYTES_PER_FOLDER + prefix.length();
+    }
+
+    /** False if another leader may have written since the folder was loaded (N11). */
+    boolean serves(LaneQuery query) {
+        return (hasValues || !query.includeValues()) && leaders.serves(query.partitions());
+    }
+
+    /** Adds the keys from the database, except those for which a row was chosen during the query (N10). */
+    void load(List<ListedKey> stored) {
+        stored.stream().filter(item -> !items.containsKey(item.key())).forEach(this::put);
+    }
+
+    /** @param chosen empty if the key has no row */
+    void update(Bytes key, Optional<Row> chosen) {
+        // The transaction of an intent may commit before the next row of this key is chosen (N12).
+        boolean hasIntent = chosen.flatMap(row -> row.state().intent()).isPresent();
+        if (hasIntent || !loaded.future().isComplete()) {
+            put(ListedKey.doubtful(key));
+        } else {
+            chosen.flatMap(row -> ListedKey.of(key, row, hasValues))
+                    .ifPresentOrElse(this::put, () -> bytes -= bytesOf(items.remove(key)));
+        }
+    }
+
+    private void put(ListedKey item) {
+        bytes += bytesOf(item) - bytesOf(items.put(item.key(), item));
+    }
+
+    private static int bytesOf(ListedKey item) {
+        return item == null
+                ? 0
+                : BYTES_PER_KEY + item.bytes() + item.metadata().contentType().length();
+    }
+
+    /** Returns what the database would, if it had all chosen rows. */
+    ListPage page(KeySpan span, int limit, boolean withValues) {
+        Bytes from = span.from();
+        Bytes to = span.to();
+        NavigableMap<Bytes, ListedKey> selected =
+                items.subMap(from, true, from.compareTo(to) < 0 ? to : from, false);
+        List<ListedKey> found = (span.reverse() ? selected.descendingMap() : selected)
+                .values().stream()
+                        .limit(limit + 1L)
+                        .map(item -> withValues ? item : item.withoutValue())
+                        .toList();
+        return new ListPage(found.subList(0, Math.min(limit, found.size())), found.size() > limit);
+    }
+
+    /** Succeeds also if the load has failed. The cache has dropped the folder then. */
+    Future<Void> loadEnded() {
+        return loaded.future();
+    }
+
+    void endLoad() {
+        loaded.complete();
+    }
+
+    LeaderGroup leaders() {
+        return leaders;
+    }
+
+    Bytes prefix() {
+        return prefix;
+    }
+
+    int keyCount() {
+        return items.size();
+    }
+
+    long bytes() {
+        return bytes;
+    }
+}

@@ -1,0 +1,172 @@
+package io.trivet.core.listing;
+
+import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
+import io.trivet.core.consensus.tracking.WriteObservers;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
+import io.trivet.core.data.Row;
+import io.vertx.core.Future;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Keeps the small folders that clients list repeatedly in the memory of a lane. Each chosen row updates its folders, so
+ * writes cause no misses. docs/internals/lists.md has the rules.
+ */
+final class FolderCache {
+    private static final int MAX_FOLDER_BYTES = 512 << 10;
+
+    /** The cache gets this part of the memory that the lane's cached values may have. */
+    private static final int MEMORY_DIVISOR = 2;
+
+    private static final int MAX_CANDIDATES = 8_192;
+    private static final long LARGE_FOLDER_RETRY_MILLIS = 10_000;
+
+    private final StoredKeys stored;
+    private final Scheduler scheduler;
+    private final NavigableMap<Bytes, CachedFolder> byPrefix = new TreeMap<>();
+    private final Set<CachedFolder> byLastUse = new LinkedHashSet<>();
+
+    /** When the folders that were listed recently may be loaded, by the hash of the prefix. */
+    private final Map<Integer, Long> candidates = new HashMap<>();
+
+    private long bytes;
+
+    FolderCache(StoredKeys stored, Scheduler scheduler) {
+        this.stored = stored;
+        this.scheduler = scheduler;
+    }
+
+    /** Returns the folder that has all keys of the query, and loads it if that is worthwhile. */
+    Future<Optional<CachedFolder>> find(LeaderGroup leaders, LaneQuery query) {
+        CachedFolder cached = byPrefix.get(query.span().prefix());
+        boolean isHit = cached != null && cached.serves(query);
+        if (query.span().withDeleted() || !isHit && !isWorthLoading(leaders, query)) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        CachedFolder folder = isHit ? cached : load(leaders, query);
+        return folder.loadEnded().map(ended -> byLastUse.remove(folder) && byLastUse.add(folder)
+                ? Optional.of(folder)
+                : Optional.empty());
+    }
+
+    /** Only the second list of a folder loads it, so that a client with ever new prefixes displaces nothing. */
+    private boolean isWorthLoading(LeaderGroup leaders, LaneQuery query) {
+        if (!StoredKeys.areChecked(leaders)
+                || !leaders.skipped().isEmpty()
+                || !query.span().after().isEmpty()) {
+            return false;
+        } else if (candidates.size() >= MAX_CANDIDATES) {
+            candidates.clear();
+        }
+        Long loadAt = candidates.putIfAbsent(candidateOf(query), scheduler.nowMillis());
+        return loadAt != null && scheduler.nowMillis() >= loadAt;
+    }
+
+    /** A folder may be too large only with its values. */
+    private static int candidateOf(LaneQuery query) {
+        return 2 * query.span().prefix().hashCode() + (query.includeValues() ? 1 : 0);
+    }
+
+    private CachedFolder load(LeaderGroup leaders, LaneQuery query) {
+        Bytes prefix = query.span().prefix();
+        CachedFolder folder = new CachedFolder(leaders, prefix, query.includeValues());
+        Optional.ofNullable(byPrefix.get(prefix)).ifPresent(this::drop);
+        byPrefix.put(prefix, folder);
+        byLastUse.add(folder);
+        bytes += folder.bytes();
+        leaders.leaders().forEach(this::observe);
+        int valueBytes = query.includeValues() ? MAX_FOLDER_BYTES : 0;
+        stored.read(leaders, KeySpan.of(prefix, Bytes.EMPTY), limitsOf(folder).pageSize(), valueBytes)
+                .onSuccess(page -> onLoaded(folder, query, page))
+                .onFailure(cause -> drop(folder))
+                .onComplete(ended -> folder.endLoad());
+        return folder;
+    }
+
+    private void onLoaded(CachedFolder folder, LaneQuery query, ListPage page) {
+        if (page.hasMore()) {
+            drop(folder);
+        }
+        change(folder, () -> folder.load(page.items()));
+        if (!byLastUse.contains(folder)) {
+            candidates.put(candidateOf(query), scheduler.nowMillis() + LARGE_FOLDER_RETRY_MILLIS);
+        }
+    }
+
+    private void observe(Leader leader) {
+        Updater updater = new Updater(this, leader.leadership().partition());
+        if (!leader.observers().contains(updater)) {
+            leader.observers().add(updater);
+        }
+    }
+
+    private record Updater(FolderCache cache, int partition) implements WriteObservers.Observer {
+        @Override
+        public void onChosen(Bytes key, Row row) {
+            cache.update(partition, key, Optional.of(row));
+        }
+    }
+
+    /** Updates the folders of the key. Its cost depends on the key's length, and hardly on the number of folders. */
+    void update(int partition, Bytes key, Optional<Row> chosen) {
+        Bytes prefix = byPrefix.floorKey(key);
+        while (prefix != null) {
+            if (key.startsWith(prefix)) {
+                CachedFolder folder = byPrefix.get(prefix);
+                if (folder.leaders().leaderOf(partition) != null) {
+                    change(folder, () -> folder.update(key, chosen));
+                }
+                prefix = byPrefix.lowerKey(prefix);
+            } else {
+                int commonLength = Arrays.mismatch(key.array(), prefix.array());
+                prefix = byPrefix.floorKey(Bytes.of(Arrays.copyOf(key.array(), commonLength)));
+            }
+        }
+    }
+
+    private void change(CachedFolder folder, Runnable change) {
+        if (!byLastUse.contains(folder)) {
+            return;
+        }
+        bytes -= folder.bytes();
+        change.run();
+        bytes += folder.bytes();
+        ConsensusSettings.Limits limits = limitsOf(folder);
+        if (folder.keyCount() > limits.pageSize() || folder.bytes() > MAX_FOLDER_BYTES) {
+            drop(folder);
+        }
+        evict(limits.cache().laneBytes() / MEMORY_DIVISOR);
+    }
+
+    /** Also evicts outdated folders, because they keep their former leaders in memory. */
+    private void evict(long maxBytes) {
+        while (!byLastUse.isEmpty()) {
+            CachedFolder eldest = byLastUse.iterator().next();
+            if (bytes <= maxBytes && eldest.leaders().isUnchanged()) {
+                return;
+            }
+            drop(eldest);
+        }
+    }
+
+    private void drop(CachedFolder folder) {
+        if (byLastUse.remove(folder)) {
+            byPrefix.remove(folder.prefix());
+            bytes -= folder.bytes();
+        }
+    }
+
+    private static ConsensusSettings.Limits limitsOf(CachedFolder folder) {
+        return folder.leaders().env().settings().limits();
+    }
+}
