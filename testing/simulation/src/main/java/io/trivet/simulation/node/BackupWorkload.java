@@ -9,9 +9,6 @@ final class BackupWorkload {
     /** A backup never ends if its gateway restarts, so the next one does not wait for it. */
     private static final int MAX_INTERVAL_MILLIS = 500;
 
-    /** With the real time limits, runs last much longer. */
-    private static final int SLOWDOWN = 10;
-
     private final SeededRandom random;
     private final BackupSettings settings;
     private final int intervalMillis;
@@ -20,7 +17,7 @@ final class BackupWorkload {
 
     BackupWorkload(RunProfile profile, SeededRandom random) {
         this.random = random;
-        this.intervalMillis = (profile.hasRealLimits() ? SLOWDOWN : 1) * MAX_INTERVAL_MILLIS;
+        this.intervalMillis = profile.times().stretch() * MAX_INTERVAL_MILLIS;
         BackupSettings quick =
                 new BackupSettings(random.between(1, 3), 60, random.between(10, 80), random.between(5, 100), 10, 1_000);
         this.settings = profile.hasRealLimits() ? withRealTimes(quick.pageKeys()) : quick;

@@ -7,6 +7,7 @@ import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.simulation.run.RunProfile;
+import io.trivet.simulation.run.RunTimes;
 import io.trivet.simulation.run.SeededRandom;
 import io.trivet.simulation.world.SimDatabase;
 import io.trivet.simulation.world.SimNodeRow;
@@ -22,6 +23,7 @@ final class NodeNemesis {
     private final NodeCluster cluster;
     private final SeededRandom random;
     private final RunProfile.Kind kind;
+    private final RunTimes.FaultPace pace;
     private final Map<SimNode, SimDatabase.Snapshot> backups = new HashMap<>();
     private long quietAt;
 
@@ -29,6 +31,7 @@ final class NodeNemesis {
         this.cluster = cluster;
         this.random = random;
         this.kind = cluster.profile().kind();
+        this.pace = cluster.profile().times().faults();
     }
 
     /** Call this in a healthy cluster. From then on, one worker may lose its disk, which every quorum survives. */
@@ -42,14 +45,12 @@ final class NodeNemesis {
     void start() {
         RunProfile.Faults faults = cluster.profile().faults();
         cluster.onNewMap(first -> {
-            if (random.oneIn(cluster.profile().hasRealLimits() ? 3 : 12)) {
+            if (random.oneIn(pace.newMapOdds())) {
                 SimNode victim = random.oneIn(2) ? first : pickVictim();
                 cluster.time().schedule(random.below(random.oneIn(2) ? 12 : 1_000), () -> injectAny(victim));
             }
         });
-        repeat(
-                (cluster.profile().hasRealLimits() ? 1 : 2) * faults.faultIntervalMillis(),
-                () -> injectAny(pickVictim()));
+        repeat(pace.intervalFactor() * faults.faultIntervalMillis(), () -> injectAny(pickVictim()));
         repeat(
                 5 * faults.faultIntervalMillis(),
                 () -> backups.computeIfPresent(pickVictim(), NodeNemesis::backUpAgain));
@@ -133,7 +134,7 @@ final class NodeNemesis {
         if (cluster.isHealed() || !node.time().isAlive()) {
             return;
         }
-        int millis = drawMillis();
+        int millis = (random.oneIn(pace.longOdds()) ? pace.longer() : pace.usual()).draw(random);
         int partition = random.below(cluster.profile().shape().partitions());
         quietAt = Math.max(quietAt, cluster.time().now() + millis + 3_000);
         cluster.trace().add(() -> "fault: " + fault + " at " + node + " for " + millis + " ms");
@@ -160,13 +161,6 @@ final class NodeNemesis {
             case ELECTION -> node.process().lead(partition);
             case HANDOVER -> node.process().handOver(partition, random.pick(cluster.workers()));
         }
-    }
-
-    private int drawMillis() {
-        if (cluster.profile().hasRealLimits()) {
-            return random.oneIn(4) ? random.between(3_000, 20_000) : random.between(50, 3_000);
-        }
-        return random.oneIn(5) ? random.between(200, 1_500) : random.between(10, 250);
     }
 
     private void fillDisk(SimNode node, int millis) {

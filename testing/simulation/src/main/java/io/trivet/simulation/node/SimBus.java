@@ -87,11 +87,10 @@ final class SimBus {
 
         @Override
         public Future<Void> start(Listener listener) {
-            return time.delay(cluster.profile().hasRealLimits() ? random.between(300, 3_000) : random.below(20))
-                    .andThen(waited -> {
-                        joined = Optional.of(listener);
-                        ports.put(prefix, this);
-                    });
+            return time.delay(cluster.profile().times().join().draw(random)).andThen(waited -> {
+                joined = Optional.of(listener);
+                ports.put(prefix, this);
+            });
         }
 
         /** The others notice the exit of a process at once, but not the power loss of its machine. */

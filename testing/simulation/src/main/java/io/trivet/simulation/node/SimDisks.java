@@ -65,8 +65,8 @@ final class SimDisks {
                     .forEach(worker -> worker.database().orElseThrow().rows().replaceBadPages());
             return;
         }
-        int slowdown = cluster.profile().hasRealLimits() ? 10 : 1;
-        cluster.time().schedule(1 + random.below(MAX_INTERVAL_MILLIS * slowdown), () -> damageUntilHealed(random));
+        int maxMillis = MAX_INTERVAL_MILLIS * cluster.profile().times().stretch();
+        cluster.time().schedule(1 + random.below(maxMillis), () -> damageUntilHealed(random));
         if (!earlierRows.isEmpty()) {
             Place place = random.pick(List.copyOf(earlierRows.keySet()));
             List<PartitionConfig> configs = place.partition == ClusterMap.MAP_PARTITION

@@ -18,8 +18,6 @@ import java.util.UUID;
 
 /** The machine of one node: its settings, its current process, and its database if it is a worker. */
 final class SimNode implements ClientGateway {
-    private static final int RESTART_MILLIS = 2_000;
-
     private final NodeCluster cluster;
     private final SeededRandom random;
     private final int index;
@@ -75,7 +73,7 @@ final class SimNode implements ClientGateway {
 
     @Override
     public void restart() {
-        kill(cluster.profile().hasRealLimits() ? RESTART_MILLIS : 0);
+        kill(cluster.profile().times().restartMillis());
     }
 
     /** Only a second process or a restored database is a reason to exit. The operator refills a restored worker. */

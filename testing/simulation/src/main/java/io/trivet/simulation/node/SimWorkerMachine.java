@@ -33,8 +33,6 @@ import java.util.stream.Stream;
 
 /** Gives one run of the real {@link Worker} its database and its lanes, as {@code WorkerServer} does in production. */
 final class SimWorkerMachine implements WorkerMachine {
-    private static final long OPEN_RETRY_MILLIS = 1_000;
-
     private final TestedCluster cluster;
     private final SimDatabase database;
     private final SimStoreOptions options;
@@ -63,8 +61,7 @@ final class SimWorkerMachine implements WorkerMachine {
         store.connect()
                 .compose(connected -> store.transaction(any -> recordStart()))
                 .onSuccess(found -> worker.start(new WorkerState(found, Optional::empty)))
-                .onFailure(cause ->
-                        time.schedule(cluster.profile().hasRealLimits() ? OPEN_RETRY_MILLIS : 20, () -> start(worker)));
+                .onFailure(cause -> time.schedule(cluster.profile().times().reopenMillis(), () -> start(worker)));
     }
 
     private WorkerDatabase.StartState recordStart() {

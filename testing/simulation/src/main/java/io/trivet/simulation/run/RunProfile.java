@@ -185,6 +185,10 @@ public record RunProfile(
         return isSlow() || kind == Kind.HEALING;
     }
 
+    public RunTimes times() {
+        return hasRealLimits() ? RunTimes.REAL : RunTimes.SHORT;
+    }
+
     /** In the other runs, a {@code RandomPlanner} changes the replicas. */
     public boolean hasRealControllers() {
         return hasRealLimits() || kind == Kind.CONTROLLER_FAULTS;

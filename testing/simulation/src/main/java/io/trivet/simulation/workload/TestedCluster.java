@@ -112,7 +112,7 @@ public abstract class TestedCluster {
     public void await(long maxMillis, BooleanSupplier done) {
         long limit = time.now() + maxMillis;
         while (time.now() < limit && invariants.violation().isEmpty() && !done.getAsBoolean()) {
-            runUntil(time.now() + (profile.hasRealLimits() ? 500 : 50), () -> false);
+            runUntil(time.now() + profile.times().pollMillis(), () -> false);
         }
     }
 
