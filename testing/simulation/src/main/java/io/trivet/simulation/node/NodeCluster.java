@@ -49,7 +49,8 @@ final class NodeCluster extends TestedCluster {
     void start() {
         trace().add(() -> profile() + " " + settings);
         RunProfile.Shape shape = profile().shape();
-        int controllers = shape.gateways() > 0 ? 2 : shape.controllers();
+        // Each separate gateway is a controller too.
+        int controllers = Math.max(shape.gateways(), shape.controllers());
         IntStream.range(0, shape.workers() + controllers).forEach(index -> addNode(index < shape.workers()));
     }
 

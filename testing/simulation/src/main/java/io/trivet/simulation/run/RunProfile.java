@@ -170,11 +170,9 @@ public record RunProfile(
 
     /** Uses the real time limits, because the question is whether they follow the cluster's speed. */
     public RunProfile slowed() {
-        Shape oneController =
-                new Shape(shape.workers, shape.replicas, shape.partitions, shape.keys, shape.lanes, shape.gateways, 1);
         Load fewer = new Load(load.operations / 4, load.clients, load.thinkMillis, false, load.clientIdQuarters);
         RunProfile calm = withoutFaults();
-        return new RunProfile(Kind.SLOW, oneController, calm.network, calm.faults, fewer, ConsensusSettings.DEFAULT);
+        return new RunProfile(Kind.SLOW, shape, calm.network, calm.faults, fewer, ConsensusSettings.DEFAULT);
     }
 
     public boolean isSlow() {
