@@ -1,18 +1,16 @@
 package io.trivet.simulation.model;
 
+import io.trivet.core.consensus.replica.InMemoryRows;
 import io.trivet.core.consensus.replica.LaneReplicas;
-import io.trivet.core.data.Bytes;
-import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.simulation.workload.WorkerRows;
 import java.util.Comparator;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.stream.IntStream;
 
-/**
- * Checks that, after healing, all voters converge on the same rows and removed replicas store none. Reads cannot show
- * this, because they are correct as long as a quorum is.
- */
+/** Checks that, after healing, all voters converge on the same rows and removed replicas store none. */
 public final class ReplicaConvergence {
     private static final int COMPARE_INTERVAL_MILLIS = 20;
     /** Real workers start elections for leaderless partitions. For the models, this class does. */
@@ -80,31 +78,20 @@ public final class ReplicaConvergence {
 
     private Optional<String> compare() {
         ClusterMap map = newestMap();
-        for (int partition = 0; partition < map.partitions().size(); partition++) {
-            int current = partition;
-            Map<Integer, Map<Bytes, Row>> rowsByVoter = new TreeMap<>();
-            map.config(partition).voters().stream()
-                    .filter(voter -> !cluster.worker(voter).isRetired())
-                    .forEach(voter -> rowsByVoter.put(voter, rows(voter, current)));
-            if (rowsByVoter.values().stream().distinct().count() > 1) {
-                return Optional.of("p" + partition + " " + map.config(partition) + ": " + rowsByVoter);
-            }
-            Optional<SimWorker> removed = findRemovedReplicaWithRows(map, partition);
-            if (removed.isPresent()) {
-                return Optional.of(removed.get() + ", removed from p" + partition + " by " + map.config(partition)
-                        + ", still stores " + rows(removed.get().number(), partition));
-            }
-        }
-        return Optional.empty();
+        return IntStream.range(0, map.partitions().size())
+                .mapToObj(partition -> compare(map, partition))
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
-    /** The second half of invariant 8: a replica that knows it was removed has dropped its rows. */
-    private Optional<SimWorker> findRemovedReplicaWithRows(ClusterMap map, int partition) {
-        return cluster.workers().stream()
-                .filter(node -> !map.config(partition).isReplica(node.number()))
-                .filter(node -> hasSeen(node, map, partition))
-                .filter(node -> !rows(node.number(), partition).isEmpty())
-                .findFirst();
+    /** A removed replica must drop its rows only once it knows that it was removed. */
+    private Optional<String> compare(ClusterMap map, int partition) {
+        PartitionConfig config = map.config(partition);
+        List<WorkerRows> workers = cluster.workers().stream()
+                .filter(node -> config.isReplica(node.number()) ? !node.isRetired() : hasSeen(node, map, partition))
+                .map(ReplicaConvergence::rowsOf)
+                .toList();
+        return WorkerRows.findDifference(partition, config, workers);
     }
 
     private static boolean hasSeen(SimWorker node, ClusterMap map, int partition) {
@@ -114,13 +101,8 @@ public final class ReplicaConvergence {
                 .isPresent();
     }
 
-    private Map<Bytes, Row> rows(int worker, int partition) {
-        Map<Bytes, Row> rows = new TreeMap<>();
-        cluster.worker(worker)
-                .database()
-                .rows()
-                .entries(partition)
-                .forEach(entry -> rows.put(entry.key(), entry.row()));
-        return rows;
+    private static WorkerRows rowsOf(SimWorker node) {
+        InMemoryRows rows = node.database().rows();
+        return new WorkerRows(node.toString(), Optional.of(node.number()), rows);
     }
 }

@@ -151,8 +151,7 @@ final class SimControllerProcess implements RandomPlanner.Workers {
     }
 
     private static WorkerInfo describe(SimWorker worker) {
-        return new WorkerInfo(
-                worker.number(), worker.identity(), worker.toString(), 0, 0, WorkerInfo.State.ACTIVE, "", "");
+        return RandomPlanner.activeWorker(worker.number(), worker.identity(), worker.toString());
     }
 
     @Override

@@ -1,18 +1,14 @@
 package io.trivet.simulation.node;
 
-import io.trivet.core.consensus.replica.InMemoryRows;
-import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.NodeList;
+import io.trivet.simulation.workload.WorkerRows;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Finds what a cluster of real nodes has not healed yet. It only looks, and never helps. */
@@ -100,31 +96,12 @@ record HealingCheck(NodeCluster cluster) {
         return isLedWell ? Optional.empty() : Optional.of("is not led by its preferred leader");
     }
 
-    /** Reads cannot show such a difference, because they are correct as long as a quorum is. */
     Optional<String> differingReplicas() {
-        return IntStream.range(0, cluster.profile().shape().partitions())
-                .mapToObj(partition -> differingReplicas(partition).map(rows -> "p" + partition + " " + rows))
+        List<WorkerRows> workers = cluster.workers().stream().map(SimNode::rows).toList();
+        ClusterMap map = cluster.map();
+        return IntStream.range(0, map.partitions().size())
+                .mapToObj(partition -> WorkerRows.findDifference(partition, map.config(partition), workers))
                 .flatMap(Optional::stream)
                 .findFirst();
-    }
-
-    /** This includes the second half of invariant 8: a removed replica has dropped its rows. */
-    private Optional<String> differingReplicas(int partition) {
-        PartitionConfig config = cluster.map().config(partition);
-        Map<Integer, List<Row.Entry>> rowsByVoter = new TreeMap<>();
-        for (SimNode worker : cluster.workers()) {
-            InMemoryRows stored = worker.database().orElseThrow().rows();
-            List<Row.Entry> rows = stored.entries(partition).stream()
-                    .filter(entry -> !stored.isUnreadable(partition, entry.key()))
-                    .toList();
-            if (worker.number().filter(config.voters()::contains).isPresent()) {
-                rowsByVoter.put(worker.number().get(), rows);
-            } else if (worker.number().filter(config::isReplica).isEmpty() && !rows.isEmpty()) {
-                return Optional.of("has the config " + config + ", but " + worker + " still stores " + rows);
-            }
-        }
-        return Set.copyOf(rowsByVoter.values()).size() == 1
-                ? Optional.empty()
-                : Optional.of("has replicas that differ: " + rowsByVoter);
     }
 }

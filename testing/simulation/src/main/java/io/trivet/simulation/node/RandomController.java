@@ -29,7 +29,7 @@ final class RandomController implements RandomPlanner.Workers {
 
     void start() {
         List<WorkerInfo> workers = cluster.workers().stream()
-                .map(node -> describe(node, node.index()))
+                .map(node -> RandomPlanner.activeWorker(node.index(), node.identity(), node.toString()))
                 .toList();
         cluster.onMap(
                 cluster.pickGateway(random), planner.firstMap(workers, PartitionConfig.of(0, WorkerSet.of(0, 1, 2))));
@@ -61,10 +61,6 @@ final class RandomController implements RandomPlanner.Workers {
         }
     }
 
-    private static WorkerInfo describe(SimNode node, int number) {
-        return new WorkerInfo(number, node.identity(), node.toString(), 0, 0, WorkerInfo.State.ACTIVE, "", "");
-    }
-
     @Override
     public boolean isUp(int number) {
         return cluster.worker(number).filter(node -> node.process().isReady()).isPresent();
@@ -79,7 +75,7 @@ final class RandomController implements RandomPlanner.Workers {
     public Optional<WorkerInfo> newWorker(ClusterMap map) {
         return cluster.workers().stream()
                 .filter(node -> node.number().isEmpty())
-                .map(node -> describe(node, map.nextWorkerNumber()))
+                .map(node -> RandomPlanner.activeWorker(map.nextWorkerNumber(), node.identity(), node.toString()))
                 .findFirst();
     }
 }

@@ -11,6 +11,7 @@ import io.trivet.settings.Configuration;
 import io.trivet.simulation.run.SeededRandom;
 import io.trivet.simulation.workload.CheckingListener;
 import io.trivet.simulation.workload.ClientGateway;
+import io.trivet.simulation.workload.WorkerRows;
 import io.trivet.simulation.world.SimDatabase;
 import java.util.List;
 import java.util.Optional;
@@ -167,6 +168,10 @@ final class SimNode implements ClientGateway {
     /** Returns the worker's number in the newest map. */
     Optional<Integer> number() {
         return database.flatMap(cluster::numberOf);
+    }
+
+    WorkerRows rows() {
+        return new WorkerRows(name, number(), database.orElseThrow().rows());
     }
 
     int index() {

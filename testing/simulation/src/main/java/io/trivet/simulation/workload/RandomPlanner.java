@@ -38,6 +38,10 @@ public final class RandomPlanner {
         this.random = random;
     }
 
+    public static WorkerInfo activeWorker(int number, UUID identity, String name) {
+        return new WorkerInfo(number, identity, name, 0, 0, WorkerInfo.State.ACTIVE, "", "");
+    }
+
     public void onSynced(int partition, int epoch) {
         syncedEpochs.merge(partition, epoch, Math::max);
     }
