@@ -1,6 +1,7 @@
 package io.trivet.worker.role;
 
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.data.RestoredDatabaseCheck;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.DiskLevel;
 import io.trivet.core.topology.WorkerSet;
@@ -212,7 +213,7 @@ public final class Worker implements LineageSource {
     /** A heartbeat carries a worker number only if its sender has passed the lineage check. */
     private void onHeartbeat(DatabaseLineage lineage, Heartbeat heartbeat, WorkerState state) {
         if (state.isSupersededBy(lineage) && heartbeat.node().number().isPresent()) {
-            exit.databaseTakenOver("another process is serving from the database or from a copy");
+            exit.databaseTakenOver(RestoredDatabaseCheck.SECOND_PROCESS + " is serving from the database or from a copy");
         }
         state.recordLineage(lineage);
     }

@@ -5,6 +5,9 @@ import java.util.Optional;
 
 /** Decides from its {@link DatabaseLineage} whether a database was restored or copied (R2). */
 public final class RestoredDatabaseCheck {
+    /** Starts each reason that blames a second process, so that a reader of the reason can tell it from a restore. */
+    public static final String SECOND_PROCESS = "another process";
+
     private static final String RESTORED =
             "its database lacks acknowledged commits, so it was restored from a backup or has failed over";
 
@@ -51,7 +54,7 @@ public final class RestoredDatabaseCheck {
      */
     public static Optional<String> checkOnReconnect(DatabaseLineage known, DatabaseLineage found) {
         if (found.incarnation() > known.incarnation()) {
-            return Optional.of("another process has started on its database");
+            return Optional.of(SECOND_PROCESS + " has started on its database");
         }
         boolean older = found.incarnation() < known.incarnation() || found.commitCount() < known.commitCount();
         return older || found.nonce() != known.nonce() ? Optional.of(RESTORED) : Optional.empty();
@@ -63,7 +66,7 @@ public final class RestoredDatabaseCheck {
         }
         boolean copied = seen.incarnation() == own.incarnation() && seen.nonce() != own.nonce();
         if (copied || seen.incarnation() > own.incarnation()) {
-            return Optional.of("another process has started with a copy of its database");
+            return Optional.of(SECOND_PROCESS + " has started with a copy of its database");
         }
         return Optional.empty();
     }

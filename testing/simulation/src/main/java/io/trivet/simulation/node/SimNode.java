@@ -1,6 +1,7 @@
 package io.trivet.simulation.node;
 
 import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.RestoredDatabaseCheck;
 import io.trivet.core.listing.ListingTransport;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.topology.ClusterMap;
@@ -87,7 +88,7 @@ final class SimNode implements ClientGateway {
         restart();
         if (restored) {
             replaceDisk();
-        } else if (!hadTwoProcesses || !reason.contains("other process")) {
+        } else if (!hadTwoProcesses || !reason.contains(RestoredDatabaseCheck.SECOND_PROCESS)) {
             cluster.invariants().report(name + " has exited with code " + code + ": " + reason);
         }
     }
