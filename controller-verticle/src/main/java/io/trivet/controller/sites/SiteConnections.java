@@ -73,7 +73,7 @@ final class SiteConnections implements LinkTransport {
     }
 
     static PullResponder.Response decode(Bytes body) {
-        PullResponder.Response sent = SiteCodec.decode(body, LinkCodec.PULLED::read);
+        PullResponder.Response sent = SiteCodec.decode(body, LinkCodec.PULLED);
         SortedMap<Integer, PullPage> pages = new TreeMap<>(sent.pages());
         pages.replaceAll((partition, page) -> {
             Map<Bytes, SharedRow> rows = new TreeMap<>(page.rows());

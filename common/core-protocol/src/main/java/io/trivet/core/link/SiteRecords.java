@@ -56,7 +56,7 @@ public record SiteRecords(Function<GatewayRequest, Future<GatewayResult>> gatewa
     }
 
     public Future<SiteReport> report() {
-        return read(REPORT, bytes -> SiteCodec.decode(bytes, LinkCodec.REPORT::read), SiteReport.NONE)
+        return read(REPORT, bytes -> SiteCodec.decode(bytes, LinkCodec.REPORT), SiteReport.NONE)
                 .map(Stored::value);
     }
 
@@ -75,8 +75,7 @@ public record SiteRecords(Function<GatewayRequest, Future<GatewayResult>> gatewa
     }
 
     Future<Stored<LinkProgress>> progress(SiteId source, SiteId self) {
-        return read(
-                linkKey(source, self), bytes -> SiteCodec.decode(bytes, LinkCodec.PROGRESS::read), LinkProgress.NONE);
+        return read(linkKey(source, self), bytes -> SiteCodec.decode(bytes, LinkCodec.PROGRESS), LinkProgress.NONE);
     }
 
     /** Fails if another node has stored its progress meanwhile. The round could otherwise fall. */

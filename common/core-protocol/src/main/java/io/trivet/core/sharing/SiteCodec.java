@@ -16,7 +16,6 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.format.Format;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** The bytes of this package's types. Decoding throws an {@link IllegalArgumentException} if they are malformed. */
 public final class SiteCodec {
@@ -59,10 +58,10 @@ public final class SiteCodec {
         return Bytes.of(out.toByteArray());
     }
 
-    public static <T> T decode(Bytes bytes, Function<ByteReader, T> read) {
+    public static <T> T decode(Bytes bytes, Format<T> format) {
         ByteReader in = new ByteReader(bytes.array());
         ByteReader.require(in.readByte() == FORMAT, "unknown format of linked sites");
-        T value = read.apply(in);
+        T value = format.read(in);
         in.requireEnd();
         return value;
     }
@@ -72,7 +71,7 @@ public final class SiteCodec {
     }
 
     static PartitionSharing decodeSharing(Bytes bytes) {
-        return decode(bytes, SHARING::read);
+        return decode(bytes, SHARING);
     }
 
     static Bytes encode(StoredVersions stored) {
@@ -80,7 +79,7 @@ public final class SiteCodec {
     }
 
     static StoredVersions decodeStored(Bytes bytes) {
-        return decode(bytes, STORED::read);
+        return decode(bytes, STORED);
     }
 
     static Bytes encode(PulledRow pulled) {
@@ -90,7 +89,7 @@ public final class SiteCodec {
     /** Returns empty for malformed bytes. An exception would end the leadership of the key's partition. */
     static Optional<PulledRow> decodePulled(Bytes bytes) {
         try {
-            return Optional.of(decode(bytes, PULLED::read));
+            return Optional.of(decode(bytes, PULLED));
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }

@@ -21,6 +21,6 @@ public record SiteOffer(SitePlan plan, ProposedPlan proposal) {
     }
 
     public static SiteOffer decode(Bytes bytes) {
-        return SiteCodec.decode(bytes, SiteCodec.OFFER::read);
+        return SiteCodec.decode(bytes, SiteCodec.OFFER);
     }
 }

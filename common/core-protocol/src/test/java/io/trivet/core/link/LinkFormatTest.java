@@ -25,8 +25,7 @@ import org.junit.jupiter.api.Test;
 final class LinkFormatTest {
 
     private static <T> SampleFormat<T> format(Format<T> format) {
-        return SampleFormat.ofBytes(
-                value -> SiteCodec.encode(value, format), bytes -> SiteCodec.decode(bytes, format::read));
+        return SampleFormat.ofBytes(value -> SiteCodec.encode(value, format), bytes -> SiteCodec.decode(bytes, format));
     }
 
     @Test

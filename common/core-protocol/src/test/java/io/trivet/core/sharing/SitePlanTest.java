@@ -84,7 +84,7 @@ class SitePlanTest {
 
     @Test
     void twoPlansWithOneVersionDiffer() {
-        assertEquals(FIRST, SiteCodec.decode(SiteCodec.encode(FIRST, SiteCodec.PLAN), SiteCodec.PLAN::read));
+        assertEquals(FIRST, SiteCodec.decode(SiteCodec.encode(FIRST, SiteCodec.PLAN), SiteCodec.PLAN));
         assertNotEquals(FIRST.hash(), SitePlan.NONE.next(CLUSTERS, homes("us")).hash());
     }
 

@@ -3,6 +3,7 @@ package io.trivet.http.site;
 import io.trivet.auth.UserRole;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.format.Formats;
 import io.trivet.core.link.LinkCodec;
 import io.trivet.core.link.LinkSettings;
 import io.trivet.core.link.PullResponder;
@@ -88,8 +89,9 @@ public final class LinkEndpoints {
     }
 
     private static PullResponder.Request parse(byte[] body, int maxCursors) {
+        var limited = Formats.of(LinkCodec.PULL::write, in -> LinkCodec.PULL.read(in.allowElements(maxCursors)));
         try {
-            return SiteCodec.decode(Bytes.of(body), in -> LinkCodec.PULL.read(in.allowElements(maxCursors)));
+            return SiteCodec.decode(Bytes.of(body), limited);
         } catch (IllegalArgumentException malformed) {
             throw JsonReader.malformed("The body is not the request of a linked site.");
         }
