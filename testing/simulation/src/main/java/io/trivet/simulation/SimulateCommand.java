@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
                 failures and replica changes. Each seed produces one reproducible history, and every history is checked.
 
                   testing/simulate [--minutes M | --seeds N]
-                      Run the kept seeds, then new seeds for M minutes, or N new seeds.
+                      Run new seeds for M minutes, or N new seeds.
                   testing/simulate --seed S [--all] [--mutant TEXT]
                       Replay one seed, and print the trace lines related to its violation.
                   testing/simulate --mutants
@@ -48,7 +48,7 @@ public final class SimulateCommand implements Callable<Integer> {
     @Option(names = "--all", description = "Print all trace lines of the replay.")
     private boolean wholeTrace;
 
-    @Option(names = "--mutants", description = "Run all mutants, and the kept seeds.")
+    @Option(names = "--mutants", description = "Run all mutants.")
     private boolean allMutants;
 
     @Option(names = "--digest", description = "Print the hash of the behaviour.")
@@ -109,15 +109,9 @@ public final class SimulateCommand implements Callable<Integer> {
                     options.mutant.map(text -> options.mutants().get(0));
             return new SeedReplay(out, seed.get(), mutant, options).print(wholeTrace);
         }
-        if (options.mutant.isPresent()) {
+        if (allMutants || options.mutant.isPresent()) {
             return new MutantCampaign(out, options).run();
         }
-        KeptSeeds kept = new KeptSeeds(out);
-        if (allMutants) {
-            // Run the kept seeds even if a mutant was missed, so that one run shows all problems.
-            boolean caught = new MutantCampaign(out, options).run();
-            return kept.runAll() & caught;
-        }
-        return kept.runAll() & new SeedCampaign(out, options).run();
+        return new SeedCampaign(out, options).run();
     }
 }

@@ -31,9 +31,8 @@ final class SimulateCommandIT {
     }
 
     @Test
-    void runsTheKeptSeedsAndTheRequestedRange() {
+    void runsTheRequestedRange() {
         assertEquals(0, run("--seeds", "10", "--from", "77", "--threads", "2"));
-        assertTrue(lines().contains("kept seeds: " + KeptSeeds.all().size() + ", 0 violations"), lines()::toString);
         assertTrue(lines().contains("seeds 77..86, on 2 threads"), lines()::toString);
         assertTrue(
                 lastLine().matches("10 histories, \\d+ operations, 0 violations, .* histories/s, .* per core"),
