@@ -213,7 +213,8 @@ public final class Worker implements LineageSource {
     /** A heartbeat carries a worker number only if its sender has passed the lineage check. */
     private void onHeartbeat(DatabaseLineage lineage, Heartbeat heartbeat, WorkerState state) {
         if (state.isSupersededBy(lineage) && heartbeat.node().number().isPresent()) {
-            exit.databaseTakenOver(RestoredDatabaseCheck.SECOND_PROCESS + " is serving from the database or from a copy");
+            exit.databaseTakenOver(
+                    RestoredDatabaseCheck.SECOND_PROCESS + " is serving from the database or from a copy");
         }
         state.recordLineage(lineage);
     }
