@@ -1,6 +1,7 @@
 package io.trivet.simulation.node;
 
 import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.data.RestoredDatabaseCheck;
 import io.trivet.core.listing.ListingTransport;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.topology.ClusterMap;
@@ -11,6 +12,7 @@ import io.trivet.settings.Configuration;
 import io.trivet.simulation.run.SeededRandom;
 import io.trivet.simulation.workload.CheckingListener;
 import io.trivet.simulation.workload.ClientGateway;
+import io.trivet.simulation.workload.WorkerRows;
 import io.trivet.simulation.world.SimDatabase;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +20,6 @@ import java.util.UUID;
 
 /** The machine of one node: its settings, its current process, and its database if it is a worker. */
 final class SimNode implements ClientGateway {
-    private static final int RESTART_MILLIS = 2_000;
-
     private final NodeCluster cluster;
     private final SeededRandom random;
     private final int index;
@@ -75,7 +75,7 @@ final class SimNode implements ClientGateway {
 
     @Override
     public void restart() {
-        kill(cluster.profile().hasRealLimits() ? RESTART_MILLIS : 0);
+        kill(cluster.profile().times().restartMillis());
     }
 
     /** Only a second process or a restored database is a reason to exit. The operator refills a restored worker. */
@@ -88,7 +88,7 @@ final class SimNode implements ClientGateway {
         restart();
         if (restored) {
             replaceDisk();
-        } else if (!hadTwoProcesses || !reason.contains("other process")) {
+        } else if (!hadTwoProcesses || !reason.contains(RestoredDatabaseCheck.SECOND_PROCESS)) {
             cluster.invariants().report(name + " has exited with code " + code + ": " + reason);
         }
     }
@@ -169,6 +169,10 @@ final class SimNode implements ClientGateway {
     /** Returns the worker's number in the newest map. */
     Optional<Integer> number() {
         return database.flatMap(cluster::numberOf);
+    }
+
+    WorkerRows rows() {
+        return new WorkerRows(name, number(), database.orElseThrow().rows());
     }
 
     int index() {
