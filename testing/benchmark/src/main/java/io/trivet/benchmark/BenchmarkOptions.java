@@ -30,7 +30,7 @@ import picocli.CommandLine.ScopeType;
                 same disk and are measured in turn. The report shows the median of the rounds. All processes and \
                 their data are removed afterwards.
 
-                Without options, all workloads run except mix. That takes about 55 minutes \
+                Without options, all workloads run except mix. That takes about 65 minutes \
                 without Consul.%n""", footer = """
                 %nRequires Linux and wrk. The programs etcd and consul are left out unless they are on the PATH.
                 Exit codes: 0 success, 1 the benchmark or some operations failed, 2 invalid usage.""")
@@ -57,6 +57,11 @@ final class BenchmarkOptions {
             crud: gets, puts and deletes of 100,000 keys of mixed sizes;
             transfer: transactions between two of 10,000 accounts, and between two of 10;
             batch, list: write or list 100,000 keys, 1,000 in each request;
+            folder, folder-snapshot: lists and snapshots of 2,000 folders of 10 keys;
+            folder-mix: the same lists, with 10 %% puts;
+            uncached: the same lists, as ranges that Trivet does not cache;
+            group, group-snapshot: lists and snapshots of folders that are groups;
+            wait: the time from a put to the last of 500 clients that wait for its folder;
             local: puts and gets on 10,000 keys, in the cluster of deploy/local.""")
     private Set<String> only = new LinkedHashSet<>();
 
@@ -67,7 +72,7 @@ final class BenchmarkOptions {
             names = "--connections",
             split = ",",
             paramLabel = "N",
-            description = "Connection counts, such as 64,256. They do not apply to batch, list, watch and local.")
+            description = "Connection counts, such as 64,256. They do not apply to batch, list, watch, wait and local.")
     private Set<Integer> connections = new LinkedHashSet<>();
 
     @Option(

@@ -31,7 +31,7 @@ class BenchmarkOptionsTest {
         assertEquals(3, options.rounds());
         assertEquals(Duration.ofSeconds(10), options.duration());
         assertTrue(options.json().endsWith("testing/benchmark/target/bench.json"));
-        assertEquals(6, options.plan(List.of()).groups().size());
+        assertEquals(9, options.plan(List.of()).groups().size());
     }
 
     @Test
@@ -40,6 +40,7 @@ class BenchmarkOptionsTest {
         assertFalse(parse("--quick").includesLocal());
         assertTrue(parse("--quick --only local").includesLocal());
         assertEquals(3, parse("--quick --only crud").plan(List.of()).count());
+        assertEquals(3, parse("--only folder-mix,wait").plan(List.of()).count());
         assertEquals(4, parse("--quick --only transfer").plan(List.of()).count());
         assertEquals(
                 4, parse("--only batch,list --connections 8,16").plan(List.of()).count());

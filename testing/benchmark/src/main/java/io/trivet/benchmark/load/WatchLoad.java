@@ -11,6 +11,7 @@ import io.vertx.core.parsetools.RecordParser;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntToLongFunction;
 
 /** Measures the time from a put until the last watcher has seen it. A missed put ends the benchmark. */
 public record WatchLoad(WatchStore store, Measurement measurement, int round, Cancellation cancellation)
@@ -37,26 +38,32 @@ public record WatchLoad(WatchStore store, Measurement measurement, int round, Ca
                 watchers.add(watcher);
                 await("starting a watch", expect(watcher, readyText));
             }
-            return measure(watchers, duration);
+            String value = measurement.data().initialValue();
+            return repeat(duration, cancellation, node -> deliver(watchers, node, value));
         } finally {
             watchers.forEach(watcher -> watcher.request().connection().close());
         }
     }
 
-    private LoadSample measure(List<HttpClientResponse> watchers, Duration duration) {
-        String value = measurement.data().initialValue();
+    /** Returns the microseconds until the last watcher has seen the put. */
+    private long deliver(List<HttpClientResponse> watchers, int node, String value) {
+        String key = PREFIX + System.nanoTime();
+        String text = measurement.subject() == Measurement.Subject.ETCD ? Base64Text.encoded(key) : key;
+        Future<?> seen =
+                Future.all(watchers.stream().map(each -> expect(each, text)).toList());
+        Future<Long> seenNanos = seen.map(ignored -> System.nanoTime());
+        long startNanos = System.nanoTime();
+        await("a put", store.put(node, key, value));
+        return (await("delivering a put to all watchers", seenNanos) - startNanos) / 1_000;
+    }
+
+    /** Repeats a delivery with pauses, each time at the next node. The delivery returns its microseconds. */
+    static LoadSample repeat(Duration duration, Cancellation cancellation, IntToLongFunction deliverAtNode) {
         List<Long> micros = new ArrayList<>();
         long deadlineNanos = System.nanoTime() + duration.toNanos();
         do {
             cancellation.sleep(PAUSE_BETWEEN_PUTS);
-            String key = PREFIX + System.nanoTime();
-            String text = measurement.subject() == Measurement.Subject.ETCD ? Base64Text.encoded(key) : key;
-            Future<?> seen =
-                    Future.all(watchers.stream().map(each -> expect(each, text)).toList());
-            Future<Long> seenNanos = seen.map(ignored -> System.nanoTime());
-            long startNanos = System.nanoTime();
-            await("a put", store.put(micros.size(), key, value));
-            micros.add((await("delivering a put to all watchers", seenNanos) - startNanos) / 1_000);
+            micros.add(deliverAtNode.applyAsLong(micros.size()));
         } while (System.nanoTime() < deadlineNanos);
         double secondsWithoutPauses = micros.stream().mapToLong(Long::longValue).sum() / 1e6;
         return new LoadSample(micros.size(), 0, secondsWithoutPauses, LatencyHistogram.of(micros), List.of());

@@ -43,6 +43,9 @@ public record BenchmarkPlan(List<Group> groups) {
                 case TRANSFER ->
                     Stream.of(DataSet.MANY_ACCOUNTS, DataSet.FEW_ACCOUNTS)
                             .flatMap(data -> combine(workload, data, HTTP_APIS));
+                case FOLDER, FOLDER_MIX, FOLDER_SNAPSHOT, UNCACHED -> combine(workload, DataSet.FOLDERS, HTTP_APIS);
+                case GROUP, GROUP_SNAPSHOT -> combine(workload, DataSet.GROUPS, HTTP_APIS);
+                case WAIT -> combine(workload, DataSet.CONFIGURATION, List.of(Subject.TRIVET));
             };
         }
 
@@ -70,8 +73,9 @@ public record BenchmarkPlan(List<Group> groups) {
                     data.equals(dataSets().get(0)) ? List.of(1, CONNECTIONS, 256) : List.of(CONNECTIONS, 256);
                 case SKEWED -> List.of(CONNECTIONS, 256);
                 case PREFIX -> List.of(1, 32);
-                case SNAPSHOT, TXN -> List.of(32);
+                case SNAPSHOT, TXN, FOLDER, FOLDER_MIX, FOLDER_SNAPSHOT, UNCACHED, GROUP, GROUP_SNAPSHOT -> List.of(32);
                 case WATCH -> List.of(1, 500);
+                case WAIT -> List.of(500);
                 case LOCK -> List.of(4, CONNECTIONS);
                 case BATCH, LIST -> List.of(1);
                 case MIX, CRUD, HOT, TRANSFER -> List.of(CONNECTIONS);

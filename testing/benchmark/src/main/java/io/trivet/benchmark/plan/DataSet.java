@@ -7,8 +7,9 @@ import java.util.Random;
  * sizes, so that a store can grow from one to the next. Sets of accounts share no keys.
  *
  * @param valueBytes the size of the largest value
+ * @param root starts the names of folders of ten keys, such as {@code app/0042/}; it is empty for a set without them
  */
-public record DataSet(int keys, int minValueBytes, int valueBytes) {
+public record DataSet(int keys, int minValueBytes, int valueBytes, String root) {
     /** A key ends with a nine-digit number. */
     public static final int MAX_KEYS = 1_000_000_000;
     /** Close to the default limits of both Trivet and etcd. */
@@ -16,7 +17,10 @@ public record DataSet(int keys, int minValueBytes, int valueBytes) {
 
     public static final DataSet DEFAULT = new DataSet(10_000, 200);
     public static final DataSet BULK = new DataSet(100_000, 100);
-    public static final DataSet CRUD = new DataSet(100_000, 50, 2_000);
+    public static final DataSet CRUD = new DataSet(100_000, 50, 2_000, "");
+    public static final DataSet FOLDERS = new DataSet(20_000, 200, 200, "app/");
+    public static final DataSet GROUPS = new DataSet(20_000, 200, 200, "app/@");
+    public static final DataSet CONFIGURATION = new DataSet(100, 100, 100, "config/");
 
     /** The value that each account starts with. */
     public static final long OPENING_BALANCE = 1_000_000;
@@ -31,7 +35,7 @@ public record DataSet(int keys, int minValueBytes, int valueBytes) {
     private static final int SCATTER = 7_919;
 
     public DataSet(int keys, int valueBytes) {
-        this(keys, valueBytes, valueBytes);
+        this(keys, valueBytes, valueBytes, "");
     }
 
     private static DataSet accounts(int count) {
@@ -52,17 +56,21 @@ public record DataSet(int keys, int minValueBytes, int valueBytes) {
     }
 
     /**
-     * Returns nine characters that start each key of this set. The prefix and the number are multiples of three
-     * bytes, so load.lua can encode them in Base64 separately.
+     * Returns the start of each key of this set. Without a root, the prefix and the number have nine bytes each, so
+     * load.lua can encode them in Base64 separately.
      */
     public String prefix() {
+        if (!root.isEmpty()) {
+            return root;
+        }
         int accounts = equals(accounts(keys)) ? keys : 0;
         String name = Integer.toUnsignedString(accounts * (MAX_VALUE_BYTES + 1) + valueBytes, Character.MAX_RADIX);
         return "%8s".formatted(name).replace(' ', '0') + (minValueBytes == valueBytes ? "/" : "-");
     }
 
     public String key(int number) {
-        return prefix() + Integer.toString(MAX_KEYS + number).substring(1);
+        String digits = Integer.toString(MAX_KEYS + number).substring(1);
+        return prefix() + (root.isEmpty() ? digits : digits.substring(4, 8) + "/" + digits.substring(8));
     }
 
     /** Turns a uniform random number from 0 to 1 into the number of a key. load.lua has the same formula. */
@@ -82,6 +90,7 @@ public record DataSet(int keys, int minValueBytes, int valueBytes) {
     @Override
     public String toString() {
         String from = minValueBytes == valueBytes ? "" : "%,d to ".formatted(minValueBytes);
-        return "%,d keys, values of %s%,d bytes".formatted(keys, from, valueBytes);
+        String place = root.isEmpty() ? "" : " under " + root;
+        return "%,d keys%s, values of %s%,d bytes".formatted(keys, place, from, valueBytes);
     }
 }

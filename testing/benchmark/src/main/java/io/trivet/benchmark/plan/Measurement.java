@@ -12,7 +12,7 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
     /** Returns a load that makes Java compile the code which this measurement runs. */
     public Measurement warmUp() {
         Workload load = Workload.GETS_AND_PUTS.contains(workload) ? Workload.MIX : workload;
-        return new Measurement(load, data, BenchmarkPlan.CONNECTIONS, subject);
+        return new Measurement(load, data, load == Workload.WAIT ? connections : BenchmarkPlan.CONNECTIONS, subject);
     }
 
     /** Returns the heading under which the report compares the subjects. */
@@ -72,7 +72,14 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
         WATCH("from a put to the last watcher"),
         HOT("increment of one key"),
         LOCK("handovers of one lock"),
-        TRANSFER("transfer between two accounts");
+        TRANSFER("transfer between two accounts"),
+        FOLDER("list of a folder"),
+        FOLDER_MIX("90 % list of a folder, 10 % put"),
+        FOLDER_SNAPSHOT("snapshot of a folder"),
+        UNCACHED("list of a folder that is not cached"),
+        GROUP("list of a group"),
+        GROUP_SNAPSHOT("snapshot of a group"),
+        WAIT("from a put to the last waiter");
 
         /** These workloads run on each key count, and share one warm-up. */
         static final List<Workload> GETS_AND_PUTS = List.of(PUT, GET, SKEWED, MIX);
@@ -85,7 +92,7 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
 
         /** Returns the name that selects this workload in {@code --only}. */
         public String optionName() {
-            return name().toLowerCase(Locale.ROOT);
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
         public String title() {
@@ -105,7 +112,7 @@ public record Measurement(Workload workload, DataSet data, int connections, Subj
         }
 
         boolean hasFixedConnections() {
-            return this == BATCH || this == LIST || this == WATCH;
+            return this == BATCH || this == LIST || this == WATCH || this == WAIT;
         }
     }
 }

@@ -26,6 +26,7 @@ import io.vertx.sqlclient.RowSet;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The resources that all measured systems share: the work directory, HTTP and SQL clients, and the terminal. */
 public record BenchmarkContext(
@@ -38,6 +39,7 @@ public record BenchmarkContext(
         implements AutoCloseable {
     private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_CONNECTIONS_PER_NODE = 256;
+    private static final int BEGINNING_BYTES = 1024;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final String ERASE_LINE = "\r\033[K";
 
@@ -75,6 +77,21 @@ public record BenchmarkContext(
                 .expecting(HttpResponseExpectation.SC_OK)
                 .map(HttpClientResponse::pause)
                 .onComplete(opened)));
+    }
+
+    /** Receives a whole response, but keeps only the beginning of its body. That saves CPU time. */
+    Future<LocalHttpClient.Response> readBeginning(RequestOptions options) {
+        return Future.future(read -> vertx.runOnContext(ignored -> http.send(options, Buffer.buffer())
+                .compose(BenchmarkContext::beginning)
+                .onComplete(read)));
+    }
+
+    private static Future<LocalHttpClient.Response> beginning(HttpClientResponse response) {
+        Buffer kept = Buffer.buffer(BEGINNING_BYTES);
+        response.handler(
+                chunk -> kept.appendBuffer(chunk, 0, Math.min(chunk.length(), BEGINNING_BYTES - kept.length())));
+        Optional<String> etag = Optional.ofNullable(response.getHeader("ETag"));
+        return response.end().map(new LocalHttpClient.Response(response.statusCode(), etag, Optional.empty(), kept));
     }
 
     /** Polls until a GET of the path succeeds on every port. Returns false after the timeout. */

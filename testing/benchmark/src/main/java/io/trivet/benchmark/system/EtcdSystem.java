@@ -48,8 +48,10 @@ public final class EtcdSystem extends RaftSystem implements PrefixLoad.PrefixSto
         EtcdNumbers numbers = new EtcdNumbers(context.http());
         return switch (measurement.workload()) {
             case BATCH, LIST -> new BulkLoad(this, measurement, round, context.cancellation());
-            case TXN, PREFIX, SNAPSHOT -> new PrefixLoad(this, measurement, round, context.cancellation());
+            case TXN, PREFIX, SNAPSHOT, FOLDER, FOLDER_MIX, FOLDER_SNAPSHOT, UNCACHED, GROUP, GROUP_SNAPSHOT ->
+                new PrefixLoad(this, measurement, round, context.cancellation());
             case WATCH -> new WatchLoad(this, measurement, round, context.cancellation());
+            case WAIT -> throw new IllegalArgumentException("etcd cannot wait for a snapshot.");
             case TRANSFER -> new TransferLoad(numbers, ports, measurement, context.cancellation());
             case HOT -> new HotKeyLoad(numbers, ports, measurement.connections(), context.cancellation());
             case LOCK ->
@@ -101,6 +103,11 @@ public final class EtcdSystem extends RaftSystem implements PrefixLoad.PrefixSto
 
     @Override
     public Future<ListedKeys> snapshot(int node, String prefix) {
+        return list(node, prefix, Optional.empty());
+    }
+
+    @Override
+    public Future<ListedKeys> range(int node, String parent, String prefix) {
         return list(node, prefix, Optional.empty());
     }
 

@@ -9,6 +9,7 @@ import io.trivet.benchmark.load.LockLoad;
 import io.trivet.benchmark.load.PrefixLoad;
 import io.trivet.benchmark.load.TransferLoad;
 import io.trivet.benchmark.load.TrivetNumbers;
+import io.trivet.benchmark.load.WaitLoad;
 import io.trivet.benchmark.load.WatchLoad;
 import io.trivet.benchmark.plan.DataSet;
 import io.trivet.benchmark.plan.Measurement;
@@ -18,10 +19,12 @@ import io.trivet.client.TrivetClientOptions;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.postgres.PostgresServer;
 import io.trivet.postgres.ProcessControl;
+import io.trivet.support.LocalHttpClient.Response;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -32,7 +35,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A Trivet cluster, in which each worker has its own PostgreSQL. Workers are numbered from 1. */
-public abstract class TrivetSystem implements SystemUnderTest, PrefixLoad.PrefixStore, WatchLoad.WatchStore {
+public abstract class TrivetSystem
+        implements SystemUnderTest, PrefixLoad.PrefixStore, WatchLoad.WatchStore, WaitLoad.WaitStore {
 
     private static final int MAX_BATCH_SIZE = 500;
     static final int CONSUL_PORT_OFFSET = 60;
@@ -84,8 +88,10 @@ public abstract class TrivetSystem implements SystemUnderTest, PrefixLoad.Prefix
         TrivetNumbers numbers = new TrivetNumbers(context.http());
         return switch (measurement.workload()) {
             case BATCH, LIST -> new BulkLoad(this, measurement, round, context.cancellation());
-            case TXN, PREFIX, SNAPSHOT -> new PrefixLoad(this, measurement, round, context.cancellation());
+            case TXN, PREFIX, SNAPSHOT, FOLDER, FOLDER_MIX, FOLDER_SNAPSHOT, UNCACHED, GROUP, GROUP_SNAPSHOT ->
+                new PrefixLoad(this, measurement, round, context.cancellation());
             case WATCH -> new WatchLoad(this, measurement, round, context.cancellation());
+            case WAIT -> new WaitLoad(this, measurement, context.cancellation());
             case TRANSFER -> new TransferLoad(numbers, workerPorts(), measurement, context.cancellation());
             case HOT -> new HotKeyLoad(numbers, workerPorts(), measurement.connections(), context.cancellation());
             case LOCK ->
@@ -151,6 +157,20 @@ public abstract class TrivetSystem implements SystemUnderTest, PrefixLoad.Prefix
     @Override
     public Future<ListedKeys> snapshot(int node, String prefix) {
         return readPage(node, prefix, "&consistency=snapshot");
+    }
+
+    @Override
+    public Future<ListedKeys> range(int node, String parent, String prefix) {
+        String range = "&start=" + prefix + "&end=" + prefix + "~";
+        return readPage(node, parent, "&limit=" + BulkLoad.KEYS_PER_REQUEST + range);
+    }
+
+    @Override
+    public Future<Response> poll(int node, String prefix, Optional<String> etag) {
+        String path = "/v1/kv?values=true&consistency=snapshot&prefix=" + prefix + (etag.isEmpty() ? "" : "&wait=30s");
+        RequestOptions options = new RequestOptions().setHost(LocalPorts.HOST).setURI(path);
+        etag.ifPresent(tag -> options.putHeader("If-None-Match", tag));
+        return context.readBeginning(options.setPort(workerPorts().get(node % workers)));
     }
 
     private Future<ListedKeys> readPage(int node, String prefix, String options) {

@@ -21,8 +21,9 @@ class PrefixLoadTest {
     private static final DataSet DATA = new DataSet(10, 10);
 
     private final List<String> stored = new ArrayList<>();
+    private int puts;
 
-    /** Serves lists and transactions, and refuses the other requests. */
+    /** Serves lists and puts, and refuses the other requests. */
     private final class MemoryStore implements PrefixLoad.PrefixStore {
         @Override
         public Future<ListedKeys> list(int node, String prefix, Optional<String> after) {
@@ -34,6 +35,16 @@ class PrefixLoadTest {
         @Override
         public Future<?> writeAtomically(int node, List<String> keys, String value) {
             return Future.succeededFuture(stored.addAll(keys));
+        }
+
+        @Override
+        public Future<?> put(int node, String key, String value) {
+            return Future.succeededFuture(puts++);
+        }
+
+        @Override
+        public Future<ListedKeys> range(int node, String parent, String prefix) {
+            return Future.failedFuture("refused");
         }
 
         @Override
@@ -63,6 +74,13 @@ class PrefixLoadTest {
     @Test
     void refusedSnapshotCountsAsAnError() {
         assertEquals(Verdict.REJECTED, send(Workload.SNAPSHOT).result());
+    }
+
+    @Test
+    void aTenthOfTheMixArePuts() {
+        IntStream.range(0, 10).mapToObj(DATA::key).forEach(stored::add);
+        IntStream.range(0, 5_000).forEach(ignored -> send(Workload.FOLDER_MIX));
+        assertEquals(500, puts, 150);
     }
 
     @Test

@@ -22,6 +22,12 @@ class DataSetTest {
     }
 
     @Test
+    void foldersHaveTenKeys() {
+        assertEquals("app/1999/9", DataSet.FOLDERS.key(19_999));
+        assertEquals("app/@0042/0", DataSet.GROUPS.key(420));
+    }
+
+    @Test
     void aLargerDataSetContainsTheSmallerOne() {
         assertEquals(DataSet.DEFAULT.key(7), new DataSet(1_000_000, 200).key(7));
     }
