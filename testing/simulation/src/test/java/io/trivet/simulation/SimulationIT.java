@@ -45,6 +45,7 @@ final class SimulationIT {
         return List.of(
                 event("elections", counters -> counters.elections),
                 event("lists", counters -> counters.lists),
+                event("pages from cached folders", counters -> counters.cachedPages),
                 event("snapshots", counters -> counters.snapshots),
                 event("ballot renewals", counters -> counters.ballotRenewals),
                 event("restamped rows", counters -> counters.restamps),
@@ -75,5 +76,6 @@ final class SimulationIT {
     @Test
     void mostOperationsSucceed() {
         assertTrue(TOTAL.unknown + TOTAL.failed < TOTAL.operations / 6, TOTAL::toString);
+        assertTrue(TOTAL.failedLists < TOTAL.lists / 3, TOTAL::toString);
     }
 }

@@ -18,12 +18,12 @@ final class ListMutants {
             Mutant.of(
                     "a list trusts the keys that were dirty before its query",
                     Scenario.LATE_OWN_ROW,
-                    in("LaneKeyListing")
-                            .replace("dirty = leaders.dirtyKeys(span)", "dirty = new TreeSet<>(span.order())")),
+                    in("StoredKeys")
+                            .insertBefore("Future<ListPage> own =", "doubtful.clear();")),
             Mutant.of(
                     "a list trusts the keys that became dirty during its query",
                     Scenario.EARLY_OWN_ROW,
-                    in("LaneKeyListing").remove("dirty.addAll(leaders.dirtyKeys(span));")),
+                    in("StoredKeys").remove("doubtful.addAll(leaders.dirtyKeys(span));")),
             Mutant.of(
                     "a list shows expired keys",
                     in("LaneKeyListing").replace("item.expiresAt() <= wallClockMillis", "false")),
@@ -40,7 +40,7 @@ final class ListMutants {
             Mutant.of(
                     "N4: a snapshot survives a failover",
                     Scenario.FAILOVER_AFTER_MARK,
-                    in("LaneSnapshots").replace("each.observers().contains(mark)", "true")),
+                    in("LaneSnapshots").replace("mark.group.isUnchanged()", "true")),
             Mutant.of(
                     "N5: a snapshot shows expired keys",
                     in("LaneSnapshots").replace("state.isExpired(wallClockMillis)", "false")),
@@ -63,7 +63,7 @@ final class ListMutants {
             Mutant.of(
                     "N8: an expiry waits for the whole hold",
                     Scenario.EXPIRY_DURING_HOLD,
-                    in("LaneSnapshots").replace("envOf(group).timeLimits().blockedMillis()", "MAX_HOLD_MILLIS")),
+                    in("LaneSnapshots").replace("group.env().timeLimits().blockedMillis()", "MAX_HOLD_MILLIS")),
             Mutant.of(
                     "N9: the estimate of a snapshot's size waits for intents",
                     Scenario.ESTIMATE_DURING_INTENT,
@@ -83,7 +83,7 @@ final class ListMutants {
                     "N3: a snapshot trusts the database for changed keys",
                     Scenario.WRITES_AFTER_MARK,
                     in("LaneKeyListing")
-                            .remove("replaced.keySet().stream().filter(span::contains).forEach(dirty::add);")),
+                            .remove("replaced.keySet().stream().filter(span::contains).forEach(changed::add);")),
             Mutant.of(
                     "N3: a snapshot keeps the state before the last change",
                     Scenario.WRITES_AFTER_MARK,

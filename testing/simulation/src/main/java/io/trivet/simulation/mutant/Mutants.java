@@ -19,7 +19,8 @@ public final class Mutants {
                         DamageMutants.ALL,
                         ExactlyOnceMutants.ALL,
                         DiskMutants.ALL,
-                        ListMutants.ALL)
+                        ListMutants.ALL,
+                        FolderMutants.ALL)
                 .flatMap(List::stream)
                 .toList();
     }
@@ -36,7 +37,8 @@ public final class Mutants {
 
     /** Returns the mutants that only runs with transactions and backups can catch. */
     public static List<Mutant> transactions() {
-        return Stream.concat(TransactionMutants.ALL.stream(), ListMutants.ACROSS_KEYS.stream())
+        return Stream.of(TransactionMutants.ALL, ListMutants.ACROSS_KEYS, FolderMutants.ACROSS_KEYS)
+                .flatMap(List::stream)
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package io.trivet.simulation.node;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.fixture.VirtualTime;
+import io.trivet.simulation.run.RunCounters;
 import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.RunProfile;
 import io.trivet.simulation.run.RunResult;
@@ -126,7 +127,8 @@ public final class HealingSimulation {
         cluster.avoid(victim);
         cluster.time().schedule(random.below(500), () -> nemesis.inject(fault, victim));
         runClients();
-        if (cluster.counters().failed + cluster.counters().unknown + cluster.counters().retried > 0) {
+        RunCounters counters = cluster.counters();
+        if (counters.failed + counters.failedLists + counters.unknown + counters.retried > 0) {
             cluster.invariants().report("a request has failed, although the only fault was " + fault + " at " + victim);
         }
         awaitHealing();

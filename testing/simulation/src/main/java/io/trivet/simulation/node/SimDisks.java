@@ -55,7 +55,7 @@ final class SimDisks {
     }
 
     private void noteRepairs(int worker, ReplicaStorage.Write write, BiPredicate<Bytes, RowStamp> isRepaired) {
-        cluster.invariants().damage().onStored(worker, write.partition(), isRepaired, cluster.nowMicros());
+        cluster.invariants().damage().onStored(worker, write.partition(), isRepaired);
     }
 
     /** When the cluster is healed, bad pages become writable again. That stands for the operator's refill. */

@@ -31,7 +31,7 @@ final class Workloads {
         }
     }
 
-    /** Like a list, a watch may be wrong until the damage is found. So runs with watches have no damage. */
+    /** A watch that catches up may miss a damaged row. So runs with watches have no damage. */
     void addDamage() {
         if (!options.watched()) {
             cluster.disks().damageUntilHealed(random.fork());

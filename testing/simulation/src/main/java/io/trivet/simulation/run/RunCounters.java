@@ -9,6 +9,8 @@ public final class RunCounters {
     public long retried;
     public long declined;
     public long lists;
+    public long failedLists;
+    public long cachedPages;
     public long snapshots;
     public long elections;
     public long ballotRenewals;
@@ -25,7 +27,6 @@ public final class RunCounters {
     public long restored;
     public long damagedRows;
     public long doubts;
-    public long excusedListedKeys;
     public long undetectableRestores;
     public long events;
     public long watchEvents;
@@ -51,6 +52,8 @@ public final class RunCounters {
         retried += other.retried;
         declined += other.declined;
         lists += other.lists;
+        failedLists += other.failedLists;
+        cachedPages += other.cachedPages;
         snapshots += other.snapshots;
         elections += other.elections;
         ballotRenewals += other.ballotRenewals;
@@ -67,7 +70,6 @@ public final class RunCounters {
         restored += other.restored;
         damagedRows += other.damagedRows;
         doubts += other.doubts;
-        excusedListedKeys += other.excusedListedKeys;
         undetectableRestores += other.undetectableRestores;
         events += other.events;
         watchEvents += other.watchEvents;
@@ -89,7 +91,7 @@ public final class RunCounters {
     @Override
     public String toString() {
         return "operations " + operations + " (unknown " + unknown + ", failed " + failed + ", declined " + declined
-                + "), lists " + lists + ", chosen " + chosen + ", elections " + elections + ", ballot renewals "
+                + "), lists " + lists + " (failed " + failedLists + ", cached pages " + cachedPages + "), chosen " + chosen + ", elections " + elections + ", ballot renewals "
                 + ballotRenewals
                 + ", restamps "
                 + restamps + ", orphans overwritten " + orphansOverwritten + ", purges " + purges + ", verified "
@@ -109,8 +111,7 @@ public final class RunCounters {
                 + (upgrades == 0 ? "" : ", finalized upgrades " + upgrades + ", refused nodes " + misfits)
                 + (damagedRows == 0
                         ? ""
-                        : ", damaged rows " + damagedRows + " (doubts " + doubts + ", unchecked keys of lists "
-                                + excusedListedKeys + ")")
+                        : ", damaged rows " + damagedRows + " (doubts " + doubts + ")")
                 + (backups == 0 ? "" : ", backups " + backups)
                 + (watchEvents == 0
                         ? ""

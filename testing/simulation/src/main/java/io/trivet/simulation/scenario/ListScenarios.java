@@ -31,6 +31,8 @@ final class ListScenarios {
     /** B and C have stored a write. A's database gets it only after the query, but before A sees the result. */
     static Optional<String> lateOwnRow() {
         ScriptedCluster cluster = withValue("old");
+        // A witness would hide the bug here, although it does not in general: it may have missed the write too.
+        cluster.worker(A).setFinalized(false);
         cluster.dropOwn(ReplicaRequest.Accept.class::isInstance);
         cluster.worker(A).put(KEY, "chosen");
         cluster.run(10);
@@ -44,6 +46,7 @@ final class ListScenarios {
     /** A write starts after the list. It reaches only A's database, and does so before the query. */
     static Optional<String> earlyOwnRow() {
         ScriptedCluster cluster = withValue("chosen");
+        cluster.worker(A).setFinalized(false);
         cluster.drop(message -> message.isRequest(ReplicaRequest.Accept.class));
         return check(cluster, cluster.worker(A).list(() -> cluster.worker(A).put(KEY, "unchosen"), () -> {}));
     }

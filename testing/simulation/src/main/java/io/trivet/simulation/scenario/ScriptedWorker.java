@@ -54,6 +54,7 @@ final class ScriptedWorker {
     private DiskLevel disks = DiskLevel.OK;
     private boolean synced;
     private boolean knownAsDown;
+    private boolean isFinalized = true;
     private long operations;
 
     ScriptedWorker(ScriptedCluster cluster, int number) {
@@ -152,6 +153,11 @@ final class ScriptedWorker {
 
     void markAsUp() {
         knownAsDown = false;
+    }
+
+    /** Before the upgrade from release 1.2 is finalized, lists have no witness. */
+    void setFinalized(boolean finalized) {
+        isFinalized = finalized;
     }
 
     void restart() {
@@ -263,6 +269,11 @@ final class ScriptedWorker {
         @Override
         public Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request) {
             return cluster.send(number, worker, request);
+        }
+
+        @Override
+        public boolean hasFourthVersion() {
+            return isFinalized;
         }
 
         @Override

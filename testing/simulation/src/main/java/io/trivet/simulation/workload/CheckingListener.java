@@ -75,6 +75,11 @@ public class CheckingListener implements ConsensusListener {
     }
 
     @Override
+    public void onListed(boolean isCached) {
+        cluster.counters().cachedPages += isCached ? 1 : 0;
+    }
+
+    @Override
     public void onDamage(RowDamage damage) {
         cluster.trace().add(() -> node + " reports " + damage);
         if (!cluster.invariants().damage().explains(damage)) {

@@ -21,6 +21,7 @@ import io.trivet.simulation.run.SeededRandom;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -59,8 +60,10 @@ final class SimList implements ListingTransport {
     Future<Void> run(SeededRandom random) {
         int keys = cluster.profile().shape().keys();
         Supplier<Bytes> bound = () -> random.oneIn(5) ? cluster.key(random.below(keys)) : Bytes.EMPTY;
-        KeySpan span =
-                new KeySpan(Bytes.EMPTY, bound.get(), bound.get(), random.oneIn(3), Bytes.EMPTY, bound.get(), false);
+        Bytes prefix = Bytes.utf8(random.oneIn(2) ? "k" : random.pick(TestedCluster.FOLDERS));
+        Bytes delimiter = Bytes.utf8(random.oneIn(8) ? "/" : "");
+        KeySpan span = new KeySpan(prefix, bound.get(), bound.get(), random.oneIn(3), delimiter, Bytes.EMPTY, false)
+                .afterEntry(bound.get());
         boolean snapshot = random.oneIn(2);
         maxLaneKeys = snapshot && random.oneIn(3) ? 1 + keys / 8 : Integer.MAX_VALUE;
 
@@ -74,7 +77,8 @@ final class SimList implements ListingTransport {
         }
         RunProfile profile = cluster.profile();
         int timeoutMillis = profile.timeoutMillis(profile.hasFaults() ? TIMEOUT_MILLIS : REAL_TIMEOUT_MILLIS);
-        Query query = new Query(span, random.between(1, 2 * keys), true, 1 << 20, snapshot, timeoutMillis);
+        Query whole = new Query(span, random.between(1, 3 * keys), !random.oneIn(8), 1 << 20, snapshot, timeoutMillis);
+        Query query = random.oneIn(2) ? whole.asSmall() : whole;
         cluster.trace().add(() -> "list at " + gateway + ": " + query);
 
         Promise<Page> page = Promise.promise();
@@ -86,9 +90,9 @@ final class SimList implements ListingTransport {
         return page.future().transform(result -> {
             cluster.trace().add(() -> "list at " + gateway + " ends: " + result);
             if (result.failed()) {
-                cluster.counters().failed++;
+                cluster.counters().failedLists++;
             } else if (!snapshot || !result.result().equals(Page.TOO_LARGE)) {
-                record(result.result(), span.order());
+                record(result.result(), query);
                 if (snapshot && !results.isEmpty()) {
                     cluster.counters().snapshots++;
                     cluster.transactions().ifPresent(all -> all.addSnapshot(invoked, cluster.nowMicros(), results));
@@ -100,16 +104,26 @@ final class SimList implements ListingTransport {
     }
 
     /** Leaves only the keys beyond an incomplete page in {@link #reads}. */
-    private void record(Page page, Comparator<Bytes> order) {
+    private void record(Page page, Query query) {
+        Comparator<Bytes> order = query.span().order();
         cluster.counters().lists++;
         Bytes last = Bytes.EMPTY;
         for (ListedKey item : page.items()) {
-            if (!last.isEmpty() && order.compare(item.key(), last) <= 0 || !reads.containsKey(item.key())) {
+            List<Bytes> shown = reads.keySet().stream()
+                    .filter(key -> item.isFolder() ? key.startsWith(item.key()) : key.equals(item.key()))
+                    .toList();
+            if (!last.isEmpty() && order.compare(item.key(), last) <= 0 || shown.isEmpty()) {
                 cluster.invariants().report("a page has a key twice, out of order, or outside its range: " + page);
                 return;
             }
             last = item.key();
-            finish(last, CallResult.seen(item.value().orElseThrow(), item.etag(), item.version()));
+            if (query.values() && !item.isFolder()) {
+                finish(last, CallResult.seen(item.value().orElseThrow(), item.etag(), item.version()));
+            } else {
+                // The checker knows only reads of values.
+                shown.forEach(
+                        key -> cluster.history().finish(reads.remove(key), CallResult.FAILED, cluster.nowMicros()));
+            }
         }
         if (page.more() && page.items().isEmpty()) {
             cluster.invariants().report("an empty page has a next page");
@@ -121,13 +135,7 @@ final class SimList implements ListingTransport {
         }
     }
 
-    /** A list reads only one replica, so it may be wrong about a damaged key. */
     private void finish(Bytes key, CallResult result) {
-        if (cluster.invariants().damage().wasDamagedSince(key, invoked)) {
-            cluster.counters().excusedListedKeys++;
-            cluster.history().finish(reads.remove(key), CallResult.FAILED, cluster.nowMicros());
-            return;
-        }
         results.put(key, result);
         cluster.history().finish(reads.remove(key), result, cluster.nowMicros());
     }
@@ -145,8 +153,8 @@ final class SimList implements ListingTransport {
     @Override
     public Future<LanePage> list(int worker, LaneQuery asked, long timeoutMillis) {
         int limit = Math.min(asked.limit(), maxLaneKeys);
-        LaneQuery query =
-                new LaneQuery(asked.partitions(), asked.span(), limit, asked.includeValues(), asked.snapshotId());
+        LaneQuery query = new LaneQuery(
+                asked.partitions(), asked.span(), limit, asked.includeValues(), asked.snapshotId(), asked.small());
         return transport.list(worker, query, timeoutMillis);
     }
 }

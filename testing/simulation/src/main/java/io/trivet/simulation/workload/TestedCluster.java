@@ -27,6 +27,8 @@ import java.util.function.Supplier;
 
 /** A simulated cluster as its clients see it, with the clock and the checkers of the run. */
 public abstract class TestedCluster {
+    static final List<String> FOLDERS = List.of("k/@g/", "k/f/", "k/@g/", "k");
+
     private final VirtualTime time;
     private final RunProfile profile;
     private final RunTrace trace;
@@ -76,6 +78,22 @@ public abstract class TestedCluster {
                 new SimClient(this, random.fork(), operations).start();
             }
         }
+        if (random.oneIn(2)) {
+            clientStarted();
+            keepListing(random.fork(), profile.load().operations() / clients);
+        }
+    }
+
+    /** Only frequent lists keep a folder in the cache of its leaders while the other clients write it. */
+    private void keepListing(SeededRandom random, int left) {
+        if (left == 0) {
+            clientDone();
+            return;
+        }
+        new SimList(this, pickGateway(random))
+                .run(random)
+                .onSuccess(listed -> time.schedule(
+                        random.below(2 * profile.load().thinkMillis()), () -> keepListing(random, left - 1)));
     }
 
     /** After healing, every key must be readable at every gateway. These reads become part of the history. */
@@ -87,7 +105,7 @@ public abstract class TestedCluster {
     }
 
     public Optional<String> checkNoRequestFailedWithoutFaults() {
-        long failed = counters.failed + counters.unknown;
+        long failed = counters.failed + counters.failedLists + counters.unknown;
         return profile.hasFaults() || failed == 0
                 ? Optional.empty()
                 : Optional.of(failed + " requests have failed in a run without faults");
@@ -163,8 +181,9 @@ public abstract class TestedCluster {
         return time.now() * 1_000 + Math.min(999, time.executedNow());
     }
 
+    /** The keys take turns among a group, an ordinary folder and the top level. */
     public Bytes key(int number) {
-        return Bytes.utf8("k" + number);
+        return Bytes.utf8(FOLDERS.get(number % FOLDERS.size()) + number);
     }
 
     public long nextValue() {
