@@ -64,6 +64,13 @@ final class FolderScenarios {
         return expectList(deletes ? List.of() : List.of("new"));
     }
 
+    /** A has not noticed that B became leader with C and wrote. A must not list its cached row. */
+    Optional<String> replacedLeader() {
+        cache();
+        writeUnnoticedByA();
+        return expect(true, list().failed(), "the list is refused");
+    }
+
     /** B writes, and A learns of that only when it renews its ballot. A then leads on. */
     Optional<String> leaderInBetween() {
         cache();
@@ -100,7 +107,7 @@ final class FolderScenarios {
         writeIntent(second);
         cluster.run(2 * REPAIR_MILLIS);
         lose(second);
-        return expect(false, list().succeeded(), "the list has passed an intent");
+        return expect(false, list().succeeded(), "the list has passed a lost intent");
     }
 
     /** The leader has lost a new key, a change or a deletion. No read has noticed that. */
@@ -115,8 +122,8 @@ final class FolderScenarios {
         Optional<Row> before = leader.storedRow(key);
         leader.execute(0, key, write);
         cluster.run(2 * REPAIR_MILLIS);
-        leader.damage(key, before);
-        cluster.lead(A);
+        leader.damageWhileRunning(key, before);
+        restart();
         return expectList(values);
     }
 
@@ -145,8 +152,7 @@ final class FolderScenarios {
     /** C has learned that it is removed, and has dropped its rows. A has not, and must not take C for a witness. */
     Optional<String> removedWitness() {
         cluster.change(cluster.config().beginChange(WorkerSet.of(A, B, D)), A, A, B, C, D);
-        leader.restart();
-        cluster.lead(A);
+        restart();
         cluster.change(cluster.config().completeChange(), A, C);
         leader.damageWhileRunning(first, Optional.empty());
         cluster.drop(message -> message.to() == B && message.isRequest(ReplicaRequest.ListSpan.class));
@@ -184,7 +190,14 @@ final class FolderScenarios {
     }
 
     private void lose(String key) {
-        leader.damage(key, Optional.empty());
+        leader.damageWhileRunning(key, Optional.empty());
+        restart();
+    }
+
+    /** Afterwards, no cache hides the damage. */
+    private void restart() {
+        leader.restart();
+        leader.onMap(cluster.map());
         cluster.lead(A);
     }
 
@@ -203,6 +216,7 @@ final class FolderScenarios {
     /** A list that finds damage fails, and its gateway repeats it. */
     private Optional<String> expectList(List<String> values) {
         Future<List<String>> list = list();
+        cluster.run(REPAIR_MILLIS);
         return expect(values, list.failed() ? list().result() : list.result(), "the list");
     }
 }

@@ -51,15 +51,6 @@ final class ListScenarios {
         return check(cluster, cluster.worker(A).list(() -> cluster.worker(A).put(KEY, "unchosen"), () -> {}));
     }
 
-    /** A has not noticed that B became leader with C and wrote. A must not list its old row. */
-    static Optional<String> replacedLeader() {
-        ScriptedCluster cluster = withValue("old");
-        cluster.drop(ScriptedCluster.isolate(A));
-        cluster.leadAndPut(B, KEY, "chosen");
-        cluster.drop(message -> false);
-        return check(cluster, cluster.worker(A).list(() -> {}, () -> {}).otherwise(List.of("chosen")));
-    }
-
     /** A touch starts before the expiry, and is chosen after the marks. So the key has never been absent. */
     static Optional<String> renewalDuringMark() {
         ScriptedCluster cluster = withValue("chosen");
@@ -76,6 +67,7 @@ final class ListScenarios {
     /** A write starts after the marks. It is chosen after the query, while the list reads its key. */
     static Optional<String> writeDuringSnapshotRead() {
         ScriptedCluster cluster = withValue("chosen");
+        cluster.worker(A).setFinalized(false);
         LaneKeyListing listing = marked(cluster);
         cluster.hold(message -> message.isResponse(ReplicaResponse.Confirmed.class));
         cluster.worker(A).put(KEY, "later");

@@ -22,7 +22,7 @@ public enum Scenario {
     WIPED_LEADER(ReplicaChangeScenarios::wipedLeader),
     SETTLING_DURING_WRITE(SettledRowScenarios::settlingDuringWrite),
     LOST_PURGE(DamageScenarios::lostPurge),
-    LIST_BY_REPLACED_LEADER(ListScenarios::replacedLeader),
+    LIST_BY_REPLACED_LEADER(() -> new FolderScenarios().replacedLeader()),
     DECLINE_IN_UNCHOSEN_BATCH(WriteScenarios::declineInUnchosenBatch),
     RETRY_AFTER_PURGE(WriteScenarios::retryAfterPurge),
     OPEN_ATTEMPT_ON_FULL_DISKS(DiskScenarios::openAttemptOnFullDisks),
