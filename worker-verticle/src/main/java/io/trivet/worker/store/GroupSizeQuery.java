@@ -9,16 +9,14 @@ import io.vertx.sqlclient.RowSet;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Estimates each large group's share of a worker's rows, without reading any row. Autovacuum keeps a histogram of the
- * keys for PostgreSQL's planner. Its bounds are about 100 keys, with equally many rows between them.
- */
+/** Estimates each large group's share of a worker's rows. It reads about 300 pages, however large the table is. */
 final class GroupSizeQuery {
-    /** An uneven spread of fewer rows does no harm. */
+    /** An uneven spread of few rows does no harm. Repeated queries read the same pages, which are then cached. */
     private static final String SQL = """
-            select unnest(histogram_bounds::text::bytea[]) as key from pg_stats
-            where schemaname = current_schema() and tablename = 'rows' and attname = 'key'
-              and (select reltuples from pg_class where oid = 'rows'::regclass) >= 100000""";
+            select key from rows
+              tablesample system (least(100, 100.0 * 300 * 8192 / (1 + pg_relation_size('rows')))) repeatable (0)
+            where value is not null and (select reltuples from pg_class where oid = 'rows'::regclass) >= 100000
+            order by random() limit 1000""";
 
     private GroupSizeQuery() {}
 
@@ -26,13 +24,13 @@ final class GroupSizeQuery {
         return connection.query(SQL).execute().map(GroupSizeQuery::percents);
     }
 
-    private static Map<String, Long> percents(RowSet<Row> bounds) {
+    private static Map<String, Long> percents(RowSet<Row> sample) {
         Map<String, Long> byGroup = new TreeMap<>();
-        for (Row bound : bounds) {
-            KeyHash.groupOf(bound.getBuffer("key").getBytes())
+        for (Row row : sample) {
+            KeyHash.groupOf(row.getBuffer("key").getBytes())
                     .ifPresent(name -> byGroup.merge(Bytes.of(name).text(), 1L, Long::sum));
         }
-        byGroup.replaceAll((group, count) -> Math.round(100.0 * count / bounds.size()));
+        byGroup.replaceAll((group, count) -> Math.round(100.0 * count / sample.size()));
         return byGroup;
     }
 }

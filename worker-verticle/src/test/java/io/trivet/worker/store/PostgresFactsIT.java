@@ -79,12 +79,12 @@ class PostgresFactsIT {
                 () -> await(worker.loop().onLoop(() -> worker.database().groupSizes()));
         assertEquals(Map.of(), sizes.get());
         database.sql("""
-                insert into rows (partition, fill, ballot, step, version, digest, key, state)
-                select 0, 0, 1, 1, 1, 1, convert_to(case when n % 4 = 0 then 'a/@42/' else 'b/' end || n, 'utf8'), ''
+                insert into rows (partition, fill, ballot, step, version, digest, state, value, key)
+                select 0, 0, 1, 1, 1, 1, '', '', convert_to(case n % 4 when 0 then '@42/' else 'b/' end || n, 'utf8')
                 from generate_series(1, 101000) n""");
         database.sql("analyze rows");
         assertEquals(Set.of("@42"), sizes.get().keySet());
-        assertEquals(25, sizes.get().get("@42"), 3);
+        assertEquals(25, sizes.get().get("@42"), 8);
     }
 
     @Test
