@@ -29,6 +29,9 @@ public final class EventBusAddresses {
     /** The RPC endpoint on a node's main event loop. That loop's gateway and the controller use it. */
     public static final String MAIN_ENDPOINT = "main";
 
+    /** The RPC endpoint of a lane has this name, followed by the lane's number. */
+    public static final String LANE_ENDPOINT_PREFIX = "lane";
+
     /** Receives heartbeats that are sent to this node only. */
     public static final String HEARTBEAT_ENDPOINT = "heartbeat";
 
@@ -41,7 +44,7 @@ public final class EventBusAddresses {
     private EventBusAddresses() {}
 
     public static String laneEndpoint(int number) {
-        return "lane" + number;
+        return LANE_ENDPOINT_PREFIX + number;
     }
 
     /** The RPC endpoint of the gateway that shares a lane's event loop. */

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 
 /**
- * Models the event bus. Each direction between two machines can be cut. With the real time limits, it keeps its
- * messages in order. The other runs also lose, repeat, delay and reorder requests and responses.
+ * Models the event bus. Each direction between two machines can be cut. Messages arrive in order, as over TCP. Only in
+ * runs with short time limits, requests and responses take the {@link SimNetwork}, which loses, repeats and reorders.
  */
 final class SimBus {
     /** TCP delivers the messages of a short cut late. A longer cut closes the connection, which loses them. */
@@ -98,8 +98,8 @@ final class SimBus {
             boolean noticed = ports.remove(prefix) != null && !random.oneIn(3);
             if (noticed) {
                 ports.values()
-                        .forEach(other ->
-                                transmit(other, () -> other.joined.orElseThrow().onNodeExited(session)));
+                        .forEach(other -> sendInOrder(
+                                other, () -> other.joined.orElseThrow().onNodeExited(session)));
             }
             joined = Optional.empty();
         }
@@ -138,10 +138,9 @@ final class SimBus {
             byte[] bytes = body.getBytes();
             cluster.digest().addMessage(machine, to.machine);
             Runnable arrive = () -> to.handlers.get(address).handle(Buffer.buffer(bytes));
-            if (cluster.profile().hasRealLimits() || !carriesRequests(to, address)) {
-                transmit(to, arrive);
-            } else if (isJoined()
-                    && link(machine, to.machine).cutUntil <= cluster.time().now()) {
+            if (cluster.profile().hasRealLimits() || !to.takesRequestsAt(address)) {
+                sendInOrder(to, arrive);
+            } else if (isJoined() && cutMillis(to) == 0) {
                 // A gateway relies on its operations arriving at most once. The requests among workers may be repeated.
                 if (hasLanes() && to.hasLanes()) {
                     network.send(machine, to.machine, () -> to.time.deliver(arrive));
@@ -156,20 +155,23 @@ final class SimBus {
         }
 
         /** Lost heartbeats and pings would make the nodes probe each other, which would take most of a run's time. */
-        private boolean carriesRequests(Port to, String address) {
-            return to.hasLanes() ? address.contains("lane") : address.endsWith(EventBusAddresses.MAIN_ENDPOINT);
+        private boolean takesRequestsAt(String address) {
+            String endpoint = hasLanes() ? EventBusAddresses.LANE_ENDPOINT_PREFIX : EventBusAddresses.MAIN_ENDPOINT;
+            return address.startsWith(prefix + endpoint);
         }
 
-        private void transmit(Port to, Runnable arrive) {
-            Link link = link(machine, to.machine);
+        private long cutMillis(Port to) {
             long now = cluster.time().now();
-            if (isJoined() && link.cutUntil - now <= MAX_HELD_MILLIS) {
+            return Math.max(0, link(machine, to.machine).cutUntil - now);
+        }
+
+        private void sendInOrder(Port to, Runnable arrive) {
+            if (isJoined() && cutMillis(to) <= MAX_HELD_MILLIS) {
+                Link link = link(machine, to.machine);
+                long now = cluster.time().now();
                 int slowdown = cluster.isHealed() ? 1 : cluster.profile().slowdown();
-                int latency =
-                        slowdown * random.between(1, cluster.profile().network().maxLatencyMillis());
-                long arrival = Math.max(link.cutUntil, now) + latency;
-                // In order, each message of a slow run would wait for the slowest one before it.
-                link.lastArrival = slowdown > 1 ? arrival : Math.max(link.lastArrival, arrival);
+                int latency = random.between(1, cluster.profile().network().maxLatencyMillis());
+                link.lastArrival = Math.max(link.lastArrival, now + cutMillis(to) + slowdown * latency);
                 to.time.schedule(link.lastArrival - now, arrive);
             }
         }
