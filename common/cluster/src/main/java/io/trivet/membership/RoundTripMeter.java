@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Measures the {@link RoundTrips} to the workers of other zones, also while the cluster is idle. It takes the fastest
- * of the recent pings to a zone, because that ping has waited least for a busy node. Heartbeats tell the commit times.
+ * Measures the {@link RoundTrips} to the other workers, also while the cluster is idle. It takes the fastest of the
+ * recent pings to a zone, because that ping has waited least for a busy node. Heartbeats tell the commit times.
  */
 final class RoundTripMeter {
     static final long INTERVAL_MILLIS = 1_000;
@@ -29,6 +29,9 @@ final class RoundTripMeter {
 
     /** The fixed timeouts already cover the round trips within a region. */
     private static final long CLOSE_MILLIS = 5;
+
+    /** Within a zone, a shorter delay rather comes from busy machines, and load must not pass for distance. */
+    private static final long CLOSE_IN_ZONE_MILLIS = 25;
 
     /** The fixed timeouts also cover commits that take this long. */
     private static final long HEALTHY_COMMIT_MILLIS = 20;
@@ -57,20 +60,20 @@ final class RoundTripMeter {
 
     void start() {
         scheduler.schedule(INTERVAL_MILLIS, this::start);
-        ownHeartbeat.get().ifPresent(own -> measureOutside(own.node().zone()));
+        ownHeartbeat.get().ifPresent(own -> measureFrom(own.node()));
     }
 
-    private void measureOutside(String ownZone) {
+    private void measureFrom(Heartbeat.Node self) {
         Map<Integer, Long> distant = new HashMap<>();
         Map<String, List<NodeInfo>> zones = nodeList.liveNodes().stream()
                 .filter(node -> node.heartbeat().node().number().isPresent())
+                .filter(node -> !node.session().equals(self.session()))
                 .collect(Collectors.groupingBy(node -> node.heartbeat().node().zone()));
-        zones.remove(ownZone);
         turn++;
         zones.forEach((zone, workers) -> {
             Deque<Long> recent = samples.computeIfAbsent(zone, first -> new ArrayDeque<>());
             long millis = recent.size() < MIN_SAMPLES ? 0 : Math.min(RoundTrips.MAX_MILLIS, Collections.min(recent));
-            if (millis >= CLOSE_MILLIS) {
+            if (millis >= (zone.equals(self.zone()) ? CLOSE_IN_ZONE_MILLIS : CLOSE_MILLIS)) {
                 workers.forEach(
                         worker -> distant.put(worker.heartbeat().node().number().getAsInt(), millis));
             }

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.trivet.core.Scheduler;
 import io.trivet.core.topology.RoundTrips;
 import io.trivet.transport.message.Heartbeat;
+import io.vertx.core.Future;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class RoundTripMeterTest {
@@ -52,8 +54,24 @@ class RoundTripMeterTest {
     }
 
     @Test
-    void leavesOutTheOwnZone() {
+    void countsOnlyALongDelayWithinTheOwnZone() {
         start(MembershipSamples.controller(here, "c1", 0));
-        assertEquals(0, millisAfter(RoundTripMeter.MIN_SAMPLES + 2));
+        assertEquals(80, millisAfter(RoundTripMeter.MIN_SAMPLES + 2));
+
+        pingMillis = 20;
+        assertEquals(0, millisAfter(3));
+    }
+
+    @Test
+    void aBusyWorkerDoesNotMakeItsZoneDistant() {
+        InMemoryNode busy = network.addNode("w1", 0);
+        busy.startHeartbeats(() -> MembershipSamples.worker(busy, 1, 1, 1, Map.of()));
+        Scheduler scheduler = here.scheduler();
+        Heartbeat own = MembershipSamples.controller(here, "c1", 0);
+        Function<NodeInfo, Future<?>> ping = node -> scheduler.delay(node.name().equals("w1") ? 300 : 1);
+        new RoundTripMeter(here.nodeList(), scheduler, ping, () -> Optional.of(own)).start();
+
+        network.advance(2 * RoundTripMeter.SAMPLES * RoundTripMeter.INTERVAL_MILLIS);
+        assertEquals(0, here.nodeList().roundTrips().longestMillis());
     }
 }

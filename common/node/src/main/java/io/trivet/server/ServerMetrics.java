@@ -120,7 +120,7 @@ public final class ServerMetrics {
                 () -> nodeList.liveNodes().size());
         metrics.gauge(
                 "cluster.round.trip.seconds",
-                "Round trip to the most distant worker of another zone; 0 below 5 ms",
+                "Round trip to the most distant worker; 0 below 5 ms, or below 25 ms within a zone",
                 () -> nodeList.roundTrips().longestMillis() / 1_000.0);
     }
 
