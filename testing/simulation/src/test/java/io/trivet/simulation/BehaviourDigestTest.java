@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("0abce41b078b14bf", digest("--seeds", "32"));
+        assertEquals("d0b28d6c8fd2889c", digest("--seeds", "32"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("121c9cf24a360976", digest("--seeds", "10", "--watch"));
+        assertEquals("08f2a55115b9b416", digest("--seeds", "10", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("72e1d7df95e3fbe9", digest("--seeds", "5", "--transactions"));
+        assertEquals("c5b1a2628eaf5359", digest("--seeds", "5", "--transactions"));
     }
 }
