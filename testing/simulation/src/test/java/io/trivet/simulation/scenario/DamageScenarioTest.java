@@ -22,6 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ScrubProgress;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
@@ -85,6 +86,20 @@ class DamageScenarioTest {
         ScriptedCluster cluster = withDamage(B, Damage.REVERTED);
         cluster.run(REPAIR_MILLIS);
         assertPasses(expectBlamed(cluster, B).or(() -> expectRead(cluster, B, "new")));
+    }
+
+    /** The sync cannot fill D, so D lacks a settled row. That is not damage. */
+    @Test
+    void aScrubSkipsAJoiningReplica() {
+        ScriptedCluster cluster = new ScriptedCluster();
+        cluster.leadAndPut(A, KEY, "new");
+        cluster.run(REPAIR_MILLIS);
+        cluster.drop(message -> message.to() == D && message.isRequest(ReplicaRequest.Accept.class));
+        cluster.change(cluster.config().beginChange(WorkerSet.of(A, B, D)), A, A, B, C, D);
+        Future<ScrubProgress> scrub = cluster.worker(A).leader().scrubNow(Bytes.EMPTY, false);
+        cluster.run(REPAIR_MILLIS);
+        assertTrue(scrub.succeeded() && scrub.result().rows() > 0, scrub::toString);
+        assertPasses(expectBlamed(cluster));
     }
 
     /** B and C both miss a purge. That is not damage, and a later purge must remove their tombstones. */
