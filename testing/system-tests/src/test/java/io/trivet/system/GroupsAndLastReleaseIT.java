@@ -38,7 +38,9 @@ class GroupsAndLastReleaseIT {
             previous.trivet(us.cluster(), "w1", "backup", "--to", exchange + "/us.backup");
             next.trivet(eu.cluster(), "w1", "restore", exchange + "/us.backup");
             keys.assertPresent(eu);
-            assertEquals("us7", previous.trivet(eu.cluster(), "w1", "get", "orders/@42/7").strip());
+            assertEquals(
+                    "us7",
+                    previous.trivet(eu.cluster(), "w1", "get", "orders/@42/7").strip());
 
             keys = new GroupedKeys(eu, "users/");
             next.trivet(eu.cluster(), "w1", "backup", "--prefix", "users/", "--to", exchange + "/eu.backup");
