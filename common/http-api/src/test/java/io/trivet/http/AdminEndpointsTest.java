@@ -9,10 +9,11 @@ import io.trivet.auth.Authenticator;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.routing.UnavailableException;
-import io.trivet.core.topology.ClusterMapCodec;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.upgrade.Release;
+import io.trivet.fixture.FixedValues;
 import io.trivet.http.backend.AdminClient;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
@@ -334,9 +335,10 @@ class AdminEndpointsTest {
     @Test
     void aNewFeatureNeedsTheFinalization() {
         assertEquals(FakeAdminCluster.MAP, ClusterLookup.requireFourthVersion(SERVER.cluster, "do that"));
-        byte[] earlier = ClusterMapCodec.encode(FakeAdminCluster.MAP);
-        earlier[0] = (byte) Release.OWN.lowest();
-        SERVER.cluster.map = Optional.of(ClusterMapCodec.decode(earlier));
+        ClusterMap first = FixedValues.withFirstClusterVersion(FakeAdminCluster.MAP);
+        ClusterMap earlier =
+                first.nextVersion().raiseClusterVersion(Release.OWN.lowest()).build();
+        SERVER.cluster.map = Optional.of(earlier);
         ProblemException refusal = assertThrows(
                 ProblemException.class, () -> ClusterLookup.requireFourthVersion(SERVER.cluster, "do that"));
         assertEquals(ProblemType.UPGRADE_NOT_FINALIZED, refusal.type());
