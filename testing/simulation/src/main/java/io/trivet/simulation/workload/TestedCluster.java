@@ -27,7 +27,8 @@ import java.util.function.Supplier;
 
 /** A simulated cluster as its clients see it, with the clock and the checkers of the run. */
 public abstract class TestedCluster {
-    static final List<String> FOLDERS = List.of("k/@g/", "k/f/", "k/@g/", "k");
+    /** With these names, the first two keys have different partitions even if there are only two. */
+    static final List<String> FOLDERS = List.of("k/@g/", "k/e/", "k/@g/", "k", "k/e/");
 
     private final VirtualTime time;
     private final RunProfile profile;
