@@ -215,7 +215,7 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
             }
             hasMore |= surplus || items.size() == request.limit || row.getLong("bytes_before") >= request.maxBytes();
             if (!hasMore) {
-                items.add(item(row, request.withValues()).withHistoryBytes(row.getInteger("history_bytes")));
+                items.add(item(row, request.withValues()));
             }
         }
         boolean shortened = hasMore ? span > 1 && items.size() < request.limit : truncated && rows.isEmpty();
@@ -231,8 +231,9 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
                 .filter(stored -> !withValue || RowDigest.of(key, stored, RowColumns.DIGEST_SEED) == row.getLong(3))
                 .orElseThrow(() -> new UnreadableRowException(row.getInteger("partition"), key))
                 .state();
-        return row.getValue("size") == null
+        ListedKey item = row.getValue("size") == null
                 ? ListedKey.deleted(key, state)
                 : ListedKey.of(key, state, row.getInteger("size"), withValue);
+        return item.withHistoryBytes(row.getInteger("history_bytes"));
     }
 }

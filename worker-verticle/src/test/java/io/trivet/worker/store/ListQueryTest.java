@@ -1,5 +1,6 @@
 package io.trivet.worker.store;
 
+import static io.trivet.core.consensus.replica.StorageContract.withIntent;
 import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.stamp;
 import static io.trivet.core.data.TestRows.tombstone;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -104,6 +106,25 @@ class ListQueryTest {
         StoredHistory history = new StoredHistory(Bytes.of(new byte[50_000]), 5);
         return new Row.Entry(
                 entry.key(), new Row(entry.row().stamp(), entry.row().state().withHistory(history)));
+    }
+
+    @Test
+    void onlyALeadersListShowsIntents() {
+        StoredHistory history = new StoredHistory(Bytes.of(new byte[100]), 5);
+        store(0, withIntent(entry("a", 1, 1, "old"), StoredHistory.NONE), withIntent(entry("b", 1, 1, "old"), history));
+        store(1, withIntent(tombstone("c", 1, 1), StoredHistory.NONE), withIntent(tombstone("d", 1, 1), history));
+
+        assertEquals(
+                Stream.of("a", "b", "c", "d")
+                        .map(key -> ListedKey.doubtful(Bytes.utf8(key)))
+                        .toList(),
+                list("", "", 10).items());
+        assertEquals(
+                List.of("a=old", "b=old"),
+                await(store.listUnexpired(ALL, Bytes.EMPTY, 10, true)).items().stream()
+                        .map(item -> item.key().text() + "="
+                                + item.value().orElseThrow().text())
+                        .toList());
     }
 
     @Test

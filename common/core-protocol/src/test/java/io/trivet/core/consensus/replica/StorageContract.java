@@ -23,8 +23,10 @@ import io.trivet.core.data.Intent;
 import io.trivet.core.data.IntentAndDecisions;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.StoredHistory;
 import io.trivet.core.data.TestRows;
 import io.trivet.fixture.Waits;
 import io.vertx.core.Future;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests that every implementation of {@link ReplicaStorage} must pass. */
@@ -92,28 +95,48 @@ public abstract class StorageContract {
     }
 
     @Test
-    void aRowWithAnIntentIsDueAtOnceAndStillListed() {
-        Row.Entry plain = entry("a", 1, 1, "old");
-        KeyState next = entry("a", 1, 2, "new").row().state();
-        Intent intent = new Intent(
-                next.etag(), TestRows.SOME_ID, 7, 200, Optional.empty(), Optional.of(next), List.of(), CommitInfo.NONE);
-        Row claimed = new Row(
-                next.etag(),
-                plain.row()
-                        .state()
-                        .withTransactions(new IntentAndDecisions(Optional.of(intent), RecentOperations.NONE)));
-        commit(new Row.Entry(plain.key(), claimed), entry("b", 1, 1, "v"), tombstone("c", 1, 1));
+    void aRowWithAnIntentIsDueAtOnce() {
+        Row.Entry claimed = withIntent(entry("a", 1, 1, "old"), StoredHistory.NONE);
+        commit(claimed, entry("b", 1, 1, "v"), tombstone("c", 1, 1));
 
-        assertEquals(List.of(Optional.of(claimed)), read("a"));
+        assertEquals(List.of(Optional.of(claimed.row())), read("a"));
         assertEquals(
-                List.of(new ReplicaResponse.RowSummary(plain.key(), claimed.stamp(), false, KeyState.INTENT_DUE_AT)),
+                List.of(new ReplicaResponse.RowSummary(
+                        claimed.key(), claimed.row().stamp(), false, KeyState.INTENT_DUE_AT)),
                 await(store().listKeys(P, KeySelection.Due.until(KeyState.INTENT_DUE_AT), 9))
                         .keys());
-        assertEquals(
-                2,
-                await(store().list(List.of(P), KeySpan.of(Bytes.EMPTY, Bytes.EMPTY), 9, 0))
-                        .items()
-                        .size());
+    }
+
+    @Test
+    void listsARowWithAnIntentAsDoubtful() {
+        StoredHistory history = new StoredHistory(Bytes.of(new byte[100]), 5);
+        Row.Entry plain = entry("e", 1, 1, "v");
+        commit(withIntent(entry("a", 1, 1, "v"), StoredHistory.NONE), withIntent(entry("b", 1, 1, "v"), history));
+        commit(withIntent(tombstone("c", 1, 1), StoredHistory.NONE), withIntent(tombstone("d", 1, 1), history));
+        commit(plain, tombstone("f", 1, 1));
+        KeySpan all = KeySpan.of(Bytes.EMPTY, Bytes.EMPTY);
+
+        for (int valueBytes : new int[] {0, 1_000}) {
+            List<ListedKey> expected = Stream.concat(
+                            Stream.of("a", "b", "c", "d").map(Bytes::utf8).map(ListedKey::doubtful),
+                            ListedKey.of(plain.key(), plain.row(), valueBytes > 0).stream())
+                    .toList();
+            for (KeySpan span : List.of(all, all.andDeletedKeys())) {
+                ReplicaStorage.ListPage page = await(store().list(List.of(P, P + 1), span, 9, valueBytes));
+                assertEquals(expected, page.items());
+            }
+        }
+    }
+
+    public static Row.Entry withIntent(Row.Entry plain, StoredHistory history) {
+        KeyState next = entry("any", 1, 2, "new").row().state();
+        Intent intent = new Intent(
+                next.etag(), TestRows.SOME_ID, 7, 200, Optional.empty(), Optional.of(next), List.of(), CommitInfo.NONE);
+        KeyState claimed = plain.row()
+                .state()
+                .withHistory(history)
+                .withTransactions(new IntentAndDecisions(Optional.of(intent), RecentOperations.NONE));
+        return new Row.Entry(plain.key(), new Row(next.etag(), claimed));
     }
 
     static Row.Entry expiring(String key, long at) {
