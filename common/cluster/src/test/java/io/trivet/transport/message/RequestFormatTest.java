@@ -69,12 +69,16 @@ final class RequestFormatTest {
             true,
             7);
 
+    private static final RpcRequest<?> LIST_SPAN = new RpcRequest.ToReplica(
+            new ReplicaRequest.ListSpan(List.of(new ReplicaRequest.PartitionBallot(5, BALLOT)), SPAN.span(), 100));
+
     private final SampleFile file = new SampleFile(1, "requests");
     private final SampleFile third = new SampleFile(3, "requests");
 
     @Test
     void requests() throws IOException {
         file.leaveToLaterVersion(new RpcRequest.GetInventory());
+        file.leaveToLaterVersion(LIST_SPAN);
         addThird("replica.read-stamp", new RpcRequest.ToReplica(new ReplicaRequest.ReadStamp(5, BALLOT, KEY)));
         addThird("replica.check-range", new RpcRequest.ToReplica(new ReplicaRequest.CheckRange(5, BALLOT, KEY, 100)));
         addThird("get-activity", new RpcRequest.GetActivity());
@@ -220,6 +224,9 @@ final class RequestFormatTest {
         Action resolve = new TransactionStep.Resolve(STAMP, true, info);
         fourth.add(FORMAT, "execute.decide-with-info", execute(decide, Precondition.NONE, false));
         fourth.add(FORMAT, "execute.resolve-with-info", execute(resolve, Precondition.NONE, false));
+        fourth.add(FORMAT, "replica.list-span", LIST_SPAN);
+        LaneQuery small = new LaneQuery(List.of(5, 200), SPAN.span(), 100, true, LaneQuery.OWN_MARK, true);
+        fourth.add(FORMAT, "list-small", new RpcRequest.ListKeys(small));
         fourth.verify();
     }
 

@@ -24,6 +24,7 @@ import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.consensus.protocol.ScrubProgress;
 import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.data.Decision;
@@ -55,6 +56,9 @@ final class ResponseFormatTest {
             SampleFormat.ofFields(RpcCodec.RESPONSE::write, RpcCodec.RESPONSE::read);
     private static final ListedKey WITH_VALUE =
             withoutFencingNumber(ListedKey.of(KEY, FULL_ROW, true).orElseThrow());
+
+    private static final RpcResponse SPAN_PAGE = new RpcResponse.FromReplica(new ReplicaResponse.SpanPage(new ListPage(
+            List.of(ListedKey.of(KEY, FULL_ROW, false).orElseThrow(), ListedKey.doubtful(OTHER_KEY)), true)));
 
     private final SampleFile file = new SampleFile(1, "responses");
     private final SampleFile third = new SampleFile(3, "responses");
@@ -88,6 +92,7 @@ final class ResponseFormatTest {
                 executed(OperationOutcome.Rejected.because(OperationOutcome.Reason.DAMAGED)));
         addThird("executed.rejected.DISK_FULL", executed(OperationOutcome.Rejected.DISK_FULL));
         addThird("backup.IN_DOUBT", new RpcResponse.BackupPart(BackupResponse.of(BackupResponse.Status.IN_DOUBT)));
+        file.leaveToLaterVersion(SPAN_PAGE);
         file.verify(RpcResponse.class);
         third.verify();
         SampleFile second = new SampleFile(2, "responses");
@@ -106,6 +111,7 @@ final class ResponseFormatTest {
         LanePage page = new LanePage(List.of(WITH_VALUE.withHistoryBytes(300)), false, List.of());
         fourth.add(FORMAT, "key-page-with-history", new RpcResponse.KeyPage(page, true));
         fourth.add(FORMAT, "numbered-changes", changes(Change.Kind.PUT, 300));
+        fourth.add(FORMAT, "replica.span-page", SPAN_PAGE);
         fourth.verify();
     }
 

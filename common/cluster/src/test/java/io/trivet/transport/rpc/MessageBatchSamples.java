@@ -7,7 +7,6 @@ import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.consensus.protocol.ScrubProgress;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyMetadata;
-import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowStamp;
@@ -65,11 +64,12 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcRequest.DeclareLost(uuid(), listOf(3, this::uuid)),
                 () -> new RpcRequest.TakeLeadership(partition()),
                 () -> new RpcRequest.TransferLeadership(partition(), natural()),
-                () -> new RpcRequest.ListKeys(laneQuery()),
+                () -> new RpcRequest.ListKeys(laneQuery(false)),
+                () -> new RpcRequest.ListKeys(laneQuery(true)),
                 RpcRequest.GetActivity::new,
                 () -> new RpcRequest.ScrubNow(partition(), bytes(), random.nextBoolean()),
                 () -> new RpcRequest.ReportDamage(partition(), bytes(), RowDamage.Kind.UNREPAIRABLE),
-                () -> new RpcRequest.Mark(new SnapshotMark(laneQuery(), SnapshotMark.Step.HOLD)),
+                () -> new RpcRequest.Mark(new SnapshotMark(laneQuery(false), SnapshotMark.Step.HOLD)),
                 () -> new RpcRequest.GetStoredRow(partition(), bytes()),
                 () -> new RpcRequest.ListStoredKeys(bytes(), natural(), random.nextBoolean()),
                 () -> new RpcRequest.PollChanges(poll()),
@@ -227,11 +227,9 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 .toList();
     }
 
-    private LaneQuery laneQuery() {
-        KeySpan span = random.nextBoolean()
-                ? KeySpan.of(bytes(), bytes())
-                : new KeySpan(bytes(), bytes(), bytes(), random.nextBoolean(), bytes(), bytes(), false);
-        return new LaneQuery(listOf(5, this::partition), span, natural(), random.nextBoolean(), random.nextInt(2));
+    private LaneQuery laneQuery(boolean small) {
+        return new LaneQuery(
+                listOf(5, this::partition), span(), natural(), random.nextBoolean(), random.nextInt(2), small);
     }
 
     private ListedKey listedKey() {
