@@ -41,6 +41,8 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     final Map<String, LongSupplier> metrics = new ConcurrentHashMap<>();
     volatile Consumer<FinishedRequest> onFinished = request -> {};
     final AtomicInteger pages = new AtomicInteger();
+    final Queue<Query> queries = new ConcurrentLinkedQueue<>();
+    volatile boolean smallQueriesGiveUp;
     volatile WorkerSet holders = WorkerSet.of(0, 1, 2);
     volatile boolean ready = true;
     volatile String readinessCheck = "map";
@@ -56,11 +58,15 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     @Override
     public Future<Page> page(Query query) {
         pages.incrementAndGet();
+        queries.add(query);
         failure.ifPresent(thrown -> {
             throw thrown;
         });
         if (snapshotsHang && query.snapshot()) {
             return Promise.<Page>promise().future();
+        }
+        if (smallQueriesGiveUp && query.small()) {
+            return Future.succeededFuture(Page.TOO_LARGE);
         }
         if (!listable) {
             return Future.failedFuture(new UnavailableException("Partition 3 has no leader at the moment."));

@@ -6,14 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.listing.KeyListing;
 import io.trivet.core.sharing.SiteId;
 import io.trivet.core.sharing.TestVersions;
 import io.trivet.core.sharing.Version;
+import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,6 +37,8 @@ class ListKeysEndpointTest {
     void reset() {
         SERVER.reset();
         SERVER.backend.listable = true;
+        SERVER.backend.smallQueriesGiveUp = false;
+        SERVER.cluster.map = Optional.of(FakeAdminCluster.MAP);
     }
 
     private static void store(int keys) {
@@ -145,6 +150,43 @@ class ListKeysEndpointTest {
         assertEquals(
                 10_000, walk("/v1/kv?consistency=snapshot&prefix=a", "keys").size());
         SERVER.get("/v1/kv?consistency=snapshot").problem(413, "content-too-large");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"limit=1000", "consistency=snapshot"})
+    void aSmallQueryComesFirstAndALargeOneOnlyIfNeeded(String parameter) {
+        store(KeyListing.SMALL_KEYS);
+        assertQueries(parameter, KeyListing.SMALL_KEYS, List.of(true));
+
+        SERVER.backend.smallQueriesGiveUp = true;
+        assertQueries(parameter, KeyListing.SMALL_KEYS, List.of(true, false));
+
+        SERVER.backend.smallQueriesGiveUp = false;
+        SERVER.put("/v1/kv/more", "v").is(201);
+        assertQueries(parameter, KeyListing.SMALL_KEYS + 1, List.of(true, false));
+    }
+
+    /** A node of release 1.2 cannot decode a small query. */
+    @ParameterizedTest
+    @ValueSource(strings = {"limit=1000", "consistency=snapshot"})
+    void noQueryIsSmallBeforeTheFinalization(String parameter) {
+        store(1);
+        ClusterMap map = FakeAdminCluster.MAP;
+        ClusterMap.Header third = new ClusterMap.Header(
+                3, map.clusterId(), 1, map.policy(), map.nextWorkerNumber(), ClusterMap.NEVER_RECOVERED, false);
+        SERVER.cluster.map =
+                Optional.of(new ClusterMap(third, map.workers(), map.partitions(), map.mapVoters(), map.users()));
+
+        assertQueries(parameter, 1, List.of(false));
+    }
+
+    private static void assertQueries(String parameter, int keys, List<Boolean> areSmall) {
+        SERVER.backend.queries.clear();
+        JsonObject page = SERVER.get("/v1/kv?values=true&" + parameter).is(200).json();
+        assertEquals(keys, page.getJsonArray("keys").size());
+        assertEquals(
+                areSmall,
+                SERVER.backend.queries.stream().map(KeyListing.Query::small).toList());
     }
 
     @Test

@@ -1,0 +1,143 @@
+package io.trivet.core.listing;
+
+import static io.trivet.core.listing.ListingCluster.keys;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
+import io.trivet.core.data.Operation;
+import io.trivet.core.listing.KeyListing.Page;
+import io.trivet.core.listing.KeyListing.Query;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests which folders a lane keeps. The simulation tests that they are current. */
+class FolderCacheTest {
+    /** The leader and its witness each run one query for a page. */
+    private static final int ONE_PAGE = 2;
+
+    private ListingCluster cluster = new ListingCluster(3, 1);
+
+    private int queriesOf(String prefix) {
+        cluster.list(prefix);
+        return cluster.queries;
+    }
+
+    private void cache(String prefix) {
+        cluster.list(prefix);
+        cluster.list(prefix);
+    }
+
+    @Test
+    void onlyTheSecondListLoadsAFolder() {
+        cluster.put("f/a", "1");
+
+        assertEquals(List.of(ONE_PAGE, 0), List.of(queriesOf("f/"), cluster.hits));
+        assertEquals(List.of(ONE_PAGE, 1), List.of(queriesOf("f/"), cluster.hits));
+        assertEquals(List.of(0, 1), List.of(queriesOf("f/"), cluster.hits));
+    }
+
+    @Test
+    void aHitNeedsNoQueryAndEqualsThePageFromTheDatabase() {
+        ListingCluster uncached = new ListingCluster(3, 3);
+        uncached.finalized = false;
+        cluster = new ListingCluster(3, 3);
+        for (ListingCluster each : List.of(cluster, uncached)) {
+            List.of("f", "f/a", "f/b", "f/c/1", "f/c/2", "f/d", "f0").forEach(key -> each.put(key, "old"));
+            IntStream.range(0, 2).forEach(times -> each.list("f/"));
+            List.of("f/b", "f/e/1", "f1").forEach(key -> each.put(key, "new"));
+            each.write("f/a", new Operation.Action.Delete());
+        }
+        assertEquals(List.of("f/b", "f/c/1", "f/c/2", "f/d", "f/e/1"), keys(cluster.list("f/")));
+
+        Stream.of(
+                        span("", "", false, "", ""),
+                        span("", "", true, "", ""),
+                        span("", "", false, "/", ""),
+                        span("", "", true, "/", "f/d"),
+                        span("f/c/2", "f/e", false, "", ""),
+                        span("f/b", "f/d", true, "", ""),
+                        span("", "f/c", false, "", "f/d"))
+                .flatMap(span -> Stream.of(
+                        new Query(span, 2, true, 1 << 20, false, 5_000),
+                        new Query(span, 9, false, 1 << 20, false, 5_000),
+                        new Query(span, 9, true, 1 << 20, true, 5_000),
+                        new Query(span, 9, true, 1 << 20, true, 5_000).asSmall()))
+                .forEach(query -> {
+                    assertEquals(uncached.list(query), cluster.list(query), query::toString);
+                    assertEquals(0, cluster.queries, query::toString);
+                    assertEquals(0, uncached.hits, query::toString);
+                });
+    }
+
+    private static KeySpan span(String start, String end, boolean reverse, String delimiter, String after) {
+        return new KeySpan(
+                Bytes.utf8("f/"),
+                Bytes.utf8(start),
+                Bytes.utf8(end),
+                reverse,
+                Bytes.utf8(delimiter),
+                Bytes.utf8(after),
+                false);
+    }
+
+    @Test
+    void aFolderWithoutValuesDoesNotServeAListWithValues() {
+        cluster.put("f/a", "value");
+        Query withoutValues = new Query(span("", "", false, "", ""), 9, false, 1 << 20, false, 5_000);
+        IntStream.range(0, 3).forEach(times -> cluster.list(withoutValues));
+        assertEquals(0, cluster.queries);
+
+        Page page = cluster.list("f/");
+
+        assertEquals("value", page.items().get(0).value().orElseThrow().text());
+    }
+
+    @Test
+    void evictsTheLeastRecentlyListedFoldersBeyondItsBytes() {
+        // The folders get half of this memory, which is enough for two values.
+        ConsensusSettings.Cache memory = new ConsensusSettings.Cache(500, 1 << 20, 500_000, 1 << 20);
+        cluster = new ListingCluster(
+                3,
+                1,
+                new ConsensusSettings(ConsensusSettings.Times.DEFAULT, ConsensusSettings.Limits.withCache(memory)));
+        String value = "v".repeat(100_000);
+        List.of("a/1", "b/1", "c/1").forEach(key -> cluster.put(key, value));
+        cache("a/");
+        cache("b/");
+        cluster.list("a/");
+
+        cache("c/");
+        assertEquals(List.of(0, 0), List.of(queriesOf("a/"), queriesOf("c/")));
+        assertEquals(ONE_PAGE, queriesOf("b/"), "a load evicts");
+
+        cluster.put("b/2", value);
+        assertEquals(0, queriesOf("b/"));
+        assertEquals(ONE_PAGE, queriesOf("c/"), "a write evicts");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"512, 1", "5, 100000"})
+    void aFolderThatOutgrowsItsLimitsIsDroppedAndRarelyLoaded(int keys, int valueBytes) {
+        String value = "v".repeat(valueBytes);
+        IntStream.range(0, keys).forEach(i -> cluster.put("f/" + i, value));
+        cache("f/");
+        assertEquals(0, queriesOf("f/"));
+
+        cluster.put("f/more", value);
+        assertEquals(2 * ONE_PAGE, queriesOf("f/"), "a load, and the page");
+        assertEquals(ONE_PAGE, queriesOf("f/"));
+        assertTrue(keys(cluster.list("f/")).contains("f/more"));
+
+        cluster.write("f/0", new Operation.Action.Delete());
+        cluster.scheduler.advance(10_000);
+        cluster.list("f/");
+        assertEquals(0, queriesOf("f/"));
+    }
+}

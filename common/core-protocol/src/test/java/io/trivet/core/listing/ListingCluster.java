@@ -1,0 +1,226 @@
+package io.trivet.core.listing;
+
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.trivet.core.consensus.protocol.ConsensusListener;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.ReplicaClient;
+import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.replica.ConsensusFixtures;
+import io.trivet.core.consensus.replica.ConsensusFixtures.DelayedStorage;
+import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
+import io.trivet.core.consensus.replica.InMemoryRows;
+import io.trivet.core.consensus.replica.InMemoryStorage;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
+import io.trivet.core.data.Operation;
+import io.trivet.core.data.Precondition;
+import io.trivet.core.listing.KeyListing.Page;
+import io.trivet.core.listing.KeyListing.Query;
+import io.trivet.core.routing.Gateway;
+import io.trivet.core.routing.GatewaySettings;
+import io.trivet.core.routing.LeaderSearch;
+import io.trivet.core.routing.WorkerClient;
+import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.PartitionConfig;
+import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.topology.WorkerSet;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** A gateway and some workers in memory. Partition p has its leader on worker p, and replicas on the next two. */
+final class ListingCluster implements ListingTransport, WorkerClient {
+    /** Long enough for a list without faults, and too short for any timeout. */
+    private static final long ROUND_TRIPS_MILLIS = 10;
+
+    record Message(int to, Object request) {}
+
+    final ManualScheduler scheduler = new ManualScheduler();
+    final ClusterMap map;
+
+    /** These three start anew with each list. */
+    final List<Message> messages = new ArrayList<>();
+
+    int queries;
+    int hits;
+
+    Predicate<Message> isLost = message -> false;
+    boolean finalized = true;
+
+    /** The number of lanes that the workers appear to have for a leader. */
+    int replicaLanes = 1;
+
+    private final List<LaneReplicas> replicas = new ArrayList<>();
+    private final List<LaneKeyListing> listings = new ArrayList<>();
+    private final KeyListing listing;
+    private long writes;
+
+    ListingCluster(int workers, int partitions) {
+        this(workers, partitions, ConsensusSettings.DEFAULT);
+    }
+
+    ListingCluster(int workers, int partitions, ConsensusSettings settings) {
+        map = mapOf(workers, partitions);
+        for (int worker = 0; worker < workers; worker++) {
+            LaneReplicas lane = LaneReplicas.open(environment(worker, settings), countingStorage(), any -> true)
+                    .result();
+            replicas.add(lane);
+            listings.add(new LaneKeyListing(() -> Optional.of(lane), scheduler));
+        }
+        replicas.forEach(lane -> lane.applyMap(map));
+        Gateway gateway = new Gateway(1, GatewaySettings.DEFAULTS, scheduler, () -> 1, this);
+        gateway.updateMap(map);
+        listing = new ClusterKeyListing(this, scheduler, new LeaderSearch(gateway), new Random(1)::nextLong);
+        scheduler.advance(2_000);
+    }
+
+    private static ClusterMap mapOf(int workers, int partitions) {
+        List<WorkerInfo> infos = IntStream.range(0, workers)
+                .mapToObj(i -> new WorkerInfo(i, new UUID(7, i), "w" + i, 1, 0, WorkerInfo.State.ACTIVE, "h:1", ""))
+                .toList();
+        List<ClusterMap.Assignment> assignments = IntStream.range(0, partitions)
+                .mapToObj(p -> new ClusterMap.Assignment(
+                        PartitionConfig.of(1, WorkerSet.of(p % workers, (p + 1) % workers, (p + 2) % workers)),
+                        p % workers))
+                .toList();
+        return ClusterMap.initial(
+                new UUID(1, 2), 3, infos, assignments, assignments.get(0).config());
+    }
+
+    private ReplicaEnvironment environment(int self, ConsensusSettings settings) {
+        ReplicaClient client = new ReplicaClient() {
+            @Override
+            public Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request) {
+                return deliver(worker, request, () -> replicas.get(worker).handle(request));
+            }
+
+            @Override
+            public String laneOf(int worker, int partition) {
+                return "lane " + Math.floorMod(partition, replicaLanes);
+            }
+
+            @Override
+            public boolean hasFourthVersion() {
+                return finalized;
+            }
+        };
+        ConsensusListener listener = new ConsensusListener() {
+            @Override
+            public void onListed(boolean isCached) {
+                hits += isCached ? 1 : 0;
+            }
+        };
+        return new ReplicaEnvironment(self, 70 + self, client, scheduler, () -> 0, settings, listener);
+    }
+
+    private DelayedStorage countingStorage() {
+        return new DelayedStorage(new InMemoryStorage(new InMemoryRows(0))) {
+            @Override
+            public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
+                queries++;
+                return super.list(partitions, span, limit, valueBytes);
+            }
+        };
+    }
+
+    private <T> Future<T> deliver(int worker, Object request, Supplier<Future<T>> handler) {
+        Message message = new Message(worker, request);
+        messages.add(message);
+        return isLost.test(message)
+                ? Promise.<T>promise().future()
+                : scheduler.delay(0).compose(arrived -> handler.get());
+    }
+
+    int leaderOf(String key) {
+        return map.assignment(map.partitionOf(Bytes.utf8(key).array())).preferredLeader();
+    }
+
+    void put(String key, String value) {
+        write(key, new Operation.Action.Put(Bytes.utf8(value), "", Operation.Action.NO_TTL));
+    }
+
+    void write(String key, Operation.Action action) {
+        Operation operation =
+                ConsensusFixtures.operation(ConsensusFixtures.id(++writes), key, action, Precondition.NONE);
+        int partition = map.partitionOf(operation.key().array());
+        Future<OperationResponse> response =
+                send(leaderOf(key), new OperationRequest(partition, operation, false, false, Long.MAX_VALUE, 1));
+        scheduler.advance(1);
+        assertInstanceOf(OperationOutcome.Done.class, response.result().outcome());
+    }
+
+    static Query query(String prefix, boolean snapshot) {
+        return new Query(KeySpan.of(Bytes.utf8(prefix), Bytes.EMPTY), 1_000, true, 1 << 20, snapshot, 5_000);
+    }
+
+    Page list(String prefix) {
+        return list(query(prefix, false));
+    }
+
+    Page list(Query query) {
+        Future<Page> page = start(query);
+        scheduler.advance(ROUND_TRIPS_MILLIS);
+        assertTrue(page.succeeded(), page::toString);
+        return page.result();
+    }
+
+    Future<Page> start(Query query) {
+        messages.clear();
+        queries = 0;
+        hits = 0;
+        return listing.page(query);
+    }
+
+    /** Returns the receivers of the messages of this type since the last list started. */
+    List<Integer> receiversOf(Class<?> type) {
+        return messages.stream()
+                .filter(message -> type.isInstance(message.request()))
+                .map(Message::to)
+                .sorted()
+                .toList();
+    }
+
+    static List<String> keys(Page page) {
+        return page.items().stream().map(item -> item.key().text()).toList();
+    }
+
+    @Override
+    public String laneOf(int worker, int partition) {
+        return "";
+    }
+
+    @Override
+    public Future<LanePage> list(int worker, LaneQuery query, long timeoutMillis) {
+        return deliver(worker, query, () -> listings.get(worker).list(query));
+    }
+
+    @Override
+    public Future<SnapshotMark.Answer> mark(int worker, SnapshotMark mark, long timeoutMillis) {
+        return deliver(worker, mark, () -> listings.get(worker).mark(mark));
+    }
+
+    @Override
+    public Future<OperationResponse> send(int worker, OperationRequest request) {
+        return deliver(worker, request, () -> replicas.get(worker).execute(request));
+    }
+
+    @Override
+    public Future<ClusterMap> fetchNewestMap() {
+        return Future.succeededFuture(map);
+    }
+}
