@@ -91,10 +91,10 @@ record ConsulQuery(Form form, Bytes key, Bytes separator) {
         return json.toBuffer().getBytes();
     }
 
-    ApiResponse toResponse(Result result, long clientIndex) {
+    ApiResponse toResponse(Optional<byte[]> found, long index, long clientIndex) {
         String type = form == Form.RAW ? RequestFieldParser.TEXT_PLAIN : ApiResponse.JSON;
         ApiResponse response =
-                result.body.map(body -> ApiResponse.of(200).body(type, body)).orElseGet(() -> ApiResponse.of(404));
-        return ConsulDialect.withIndex(response, indexFor(clientIndex, result.index));
+                found.map(body -> ApiResponse.of(200).body(type, body)).orElseGet(() -> ApiResponse.of(404));
+        return ConsulDialect.withIndex(response, indexFor(clientIndex, index));
     }
 }

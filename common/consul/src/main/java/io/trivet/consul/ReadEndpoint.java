@@ -11,8 +11,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Serves {@code GET} of keys. It passes a blocking query to the {@link QueryWatch} for its keys. */
-record ReadEndpoint(HttpApi.Services services, Map<ConsulQuery, QueryWatch> watches) implements Route.Endpoint {
+/** Serves {@code GET} of keys. It passes a blocking query to the {@link ConsulWatch} for its keys. */
+record ReadEndpoint(HttpApi.Services services, Map<ConsulQuery, ConsulWatch> watches) implements Route.Endpoint {
     private static final long TIMER_SLACK_MILLIS = 1_000;
 
     /** No response has a higher index, and raising it could overflow. */
@@ -37,9 +37,10 @@ record ReadEndpoint(HttpApi.Services services, Map<ConsulQuery, QueryWatch> watc
         }
         request.caller().turn().leave();
         long waitMillis = wait.isZero() ? maxWaitMillis() : Math.min(maxWaitMillis(), wait.toMillis());
-        QueryWatch watch = watches.computeIfAbsent(
-                query, first -> new QueryWatch(services, query, request.caller(), () -> watches.remove(query)));
-        return watch.await(request, index, waitMillis).map(result -> query.toResponse(result, index));
+        ConsulWatch watch = watches.computeIfAbsent(
+                query, first -> new ConsulWatch(services, query, request.caller(), () -> watches.remove(query)));
+        return watch.await(request, watch.after(index), waitMillis)
+                .map(result -> query.toResponse(result.body(), result.version(), index));
     }
 
     private Future<ApiResponse> readNow(ConsulQuery query, ApiRequest request) {
@@ -47,7 +48,7 @@ record ReadEndpoint(HttpApi.Services services, Map<ConsulQuery, QueryWatch> watc
                 services, query, request.caller(), services.keys().timeoutMillis(request));
         return reader.get().read().map(result -> {
             if (result.next().isEmpty()) {
-                return query.toResponse(result, 0);
+                return query.toResponse(result.body(), result.index(), 0);
             }
             ApiResponse stream = JsonArrayStream.respond(
                     result.toPart(), after -> reader.get().read(after, 0).map(ConsulQuery.Result::toPart));

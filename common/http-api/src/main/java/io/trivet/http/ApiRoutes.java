@@ -19,6 +19,7 @@ import io.trivet.http.endpoint.ClusterEndpoints;
 import io.trivet.http.endpoint.JsonApiKeyEndpoints;
 import io.trivet.http.endpoint.JsonApiStatusEndpoints;
 import io.trivet.http.endpoint.KeyEndpoints;
+import io.trivet.http.endpoint.ListEndpoint;
 import io.trivet.http.endpoint.LongPollEndpoint;
 import io.trivet.http.endpoint.MonitoringEndpoints;
 import io.trivet.http.endpoint.PartitionEndpoint;
@@ -70,7 +71,8 @@ final class ApiRoutes {
         "conflicts",
         "deleted",
         "consistency",
-        "timeout"
+        "timeout",
+        "wait"
     };
     private static final int NO_BODY = 0;
     private static final int MAX_RECOVER_BYTES = 64 << 10;
@@ -84,6 +86,7 @@ final class ApiRoutes {
     private final MemoryBudget memory;
     private final BackupEndpoints backups;
     private final KeyValueService service;
+    private final ListEndpoint lists;
     private final LockEndpoints locks;
     private final AcksAllWaiter replication;
     private final JsonParserThread parser;
@@ -104,6 +107,7 @@ final class ApiRoutes {
         this.memory = shared.shareOfClientMemory();
         this.backups = new BackupEndpoints(backend, scheduler, shared.backups);
         this.service = services.keys();
+        this.lists = new ListEndpoint(services.forWatches());
         this.locks = new LockEndpoints(service, watchService, scheduler, shared.lockWaiters);
         this.replication = new AcksAllWaiter(backend);
         this.parser = services.parser();
@@ -126,8 +130,6 @@ final class ApiRoutes {
     }
 
     private void addNativeApi() {
-        KeyEndpoints keys = new KeyEndpoints(service, replication);
-
         noticing(
                 Disconnects.NOTICED_WHILE_WAITING,
                 GET,
@@ -153,7 +155,7 @@ final class ApiRoutes {
                 "min",
                 "max");
         data(POST, KEY, inSession(KeyEndpoints::post), "increment", "touch", "ttl", "min", "max", "acks", "timeout");
-        data(GET, "/v1/kv", keys::list, LIST_PARAMETERS);
+        noticing(Disconnects.NOTICED_WHILE_WAITING, GET, "/v1/kv", lists, LIST_PARAMETERS);
         PrefixEndpoints prefixes = new PrefixEndpoints(service, scheduler);
         noticing(Disconnects.NOTICED, DELETE, "/v1/kv", prefixes::delete, "prefix", "start", "end", "after", "timeout");
         data(GET, "/v1/count", prefixes::count, "prefix", "start", "end", "after", "histories", "timeout");

@@ -19,6 +19,7 @@ import io.trivet.http.service.ClusterCalls;
 import io.trivet.http.service.ClusterLookup;
 import io.trivet.http.service.JsonParserThread;
 import io.trivet.http.service.KeyValueService;
+import io.trivet.http.service.QueryWatch;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
@@ -54,7 +55,11 @@ public final class HttpApi {
             WatchService watches,
             RequestMemory memory,
             JsonParserThread parser,
-            Scheduler scheduler) {}
+            Scheduler scheduler) {
+        public QueryWatch.Services forWatches() {
+            return new QueryWatch.Services(keys, watches, memory, scheduler);
+        }
+    }
 
     public HttpApi(Vertx vertx, Scheduler scheduler, Backend backend, WatchService watchService, HttpResources shared) {
         this.vertx = vertx;

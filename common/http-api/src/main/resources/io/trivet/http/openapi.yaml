@@ -313,9 +313,21 @@ paths:
             empty and still have `next`.
           schema: { type: boolean, default: false }
         - $ref: '#/components/parameters/Timeout'
+        - name: wait
+          in: query
+          description: |
+            Waits from 100ms to 30s until the snapshot's ETag differs from `If-None-Match`. Without that header, the
+            snapshot is returned at once. Other lists reject this parameter.
+          schema: { type: string }
+        - name: If-None-Match
+          in: header
+          description: The ETag of a snapshot that you already have. Other lists ignore this header.
+          schema: { type: string }
       responses:
         '200':
           description: A page
+          headers:
+            ETag: { $ref: '#/components/headers/SnapshotETag' }
           content:
             application/json:
               schema: { $ref: '#/components/schemas/KeyPage' }
@@ -329,6 +341,10 @@ paths:
                     modified_at: '2026-01-01T00:00:00Z'
                     value: { text: hello }
                 next: AXVzZXJzLzE
+        '304':
+          description: The snapshot has an ETag from `If-None-Match`
+          headers:
+            ETag: { $ref: '#/components/headers/SnapshotETag' }
         '400': { $ref: '#/components/responses/Malformed' }
         '409': { $ref: '#/components/responses/NotFinalized' }
         '413': { $ref: '#/components/responses/TooLarge' }
@@ -2050,6 +2066,9 @@ components:
       description: An opaque tag that changes each time the value is written
       schema: { type: string }
       example: '"AAAAAAABAAAAAAAAAAAAAw"'
+    SnapshotETag:
+      description: Only for a snapshot. An opaque hash of its keys, their ETags and its folders.
+      schema: { type: string }
     LastModified:
       description: The time of the last change, by the leader's clock
       schema: { type: string }

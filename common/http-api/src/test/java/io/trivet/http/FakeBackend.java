@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Fakes listing, storage access and telemetry. Worker w4 is always empty, and w3 never answers. */
@@ -47,6 +48,9 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     volatile boolean listable = true;
     volatile boolean snapshotsHang;
     volatile Optional<RuntimeException> failure = Optional.empty();
+    /** Delays each page that was already read, until its future completes. */
+    volatile Supplier<Future<Void>> gate = Future::succeededFuture;
+
     private final InMemoryWorkers workers;
 
     FakeBackend(InMemoryWorkers workers) {
@@ -68,7 +72,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
         List<ListedKey> all = items(query)
                 .filter(item -> item.expiresAt() > workers.wallClock())
                 .toList();
-        return Future.succeededFuture(page(all, query));
+        return gate.get().map(page(all, query));
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a client cannot tell the fast path from the general path. */
@@ -81,6 +82,19 @@ class FastPathTest {
             assertEquals(0, fastRequests(general));
             assertTrue(fastRequests(server) > 300);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "prefix=waiting%2F, 1",
+        "consistency=snapshot, 1",
+        "consistency=snapshot&wait=1s, 0",
+        "consistency=snapshot&w%61it=1s, 0",
+        "%77ait=1s&consistency=snapshot, 0"
+    })
+    void aListTakesTheFastPathUnlessItWaits(String query, long fast) {
+        server.get("/v1/kv?" + query).is(200);
+        assertEquals(fast, fastRequests(server));
     }
 
     private static String pick(List<String> choices, Random random) {

@@ -9,6 +9,7 @@ import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangeBatch.PartitionChanges;
 import io.trivet.core.watch.ChangePoll;
 import io.trivet.core.watch.ChangePoll.PartitionPosition;
+import io.trivet.core.watch.PrefixSet;
 import io.trivet.core.watch.WatchFeedClient;
 import io.trivet.core.watch.WatchPosition;
 import io.vertx.core.Future;
@@ -30,6 +31,7 @@ final class InMemoryWatchFeedClient implements WatchFeedClient {
 
     volatile Optional<ClusterMap> map = Optional.of(FakeAdminCluster.MAP);
     volatile IntPredicate hasLeader = partition -> true;
+    volatile PrefixSet expiring = new PrefixSet(List.of());
 
     private record RecordedChange(long number, int partition, Change change) {}
 
@@ -66,6 +68,7 @@ final class InMemoryWatchFeedClient implements WatchFeedClient {
 
     @Override
     public Future<ChangeBatch> poll(String address, ChangePoll poll, long limitMillis) {
+        poll.prefixes().ifPresent(prefixes -> expiring = prefixes);
         ChangeBatch now = answer(poll);
         if (poll.waitMillis() <= 1 || !now.partitions().isEmpty()) {
             return Future.succeededFuture(now);

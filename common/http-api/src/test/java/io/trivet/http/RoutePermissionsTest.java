@@ -54,6 +54,7 @@ final class RoutePermissionsTest {
             READ_WRITE POST /v1/kv/{key}/increment
             READ_WRITE POST /v1/kv/{key}/increment?increment=1
             READ GET /v1/kv?prefix={key}&values=true
+            READ GET /v1/kv?prefix={key}&consistency=snapshot&wait=30s
             READ GET /v1/kv?prefix={key}&consistency=snapshot&delimiter=/
             READ_ALL GET /v1/kv?start={key}&end={key}0
             READ_ALL GET /v1/kv?prefix=own

@@ -3,11 +3,8 @@ package io.trivet.http.endpoint;
 import static io.trivet.http.server.ProblemException.malformedParameter;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeySpan;
-import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
-import io.trivet.core.sharing.SharedKeyRules;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.QueryParameters;
@@ -15,23 +12,17 @@ import io.trivet.http.service.AcksAllWaiter;
 import io.trivet.http.service.ApiHeaders;
 import io.trivet.http.service.KeyValueService;
 import io.trivet.http.service.KeyValueService.WriteOptions;
-import io.trivet.http.service.ListParameters;
 import io.trivet.http.service.PreconditionParser;
 import io.trivet.http.service.RequestFieldParser;
-import io.trivet.http.service.ResultJson;
 import io.trivet.http.service.WriteReceipt;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Reads, writes and lists keys at {@code /v1/kv}, where values are raw bytes. */
+/** Reads and writes keys at {@code /v1/kv}, where values are raw bytes. */
 public record KeyEndpoints(KeyValueService service, AcksAllWaiter replication) {
-    private static final int MAX_LIST_KEYS = 1_000;
     private static final String INCREMENT = "increment";
     private static final String TOUCH = "touch";
     private static final Set<String> TOUCH_PARAMETERS = Set.of(TOUCH, "ttl", "timeout");
@@ -133,71 +124,6 @@ public record KeyEndpoints(KeyValueService service, AcksAllWaiter replication) {
 
     private static long number(String name, String text) {
         return RequestFieldParser.integer(name, text, Long.MIN_VALUE, Long.MAX_VALUE);
-    }
-
-    public Future<ApiResponse> list(ApiRequest request) {
-        KeySpan span = ListParameters.span(request.query());
-        ListParameters asked = ListParameters.of(request.query(), 100, MAX_LIST_KEYS);
-        boolean onlyConflicts = ListParameters.flag(request.query(), "conflicts");
-        String consistency = request.query().get("consistency").orElse("linearizable");
-        if (span.withDeleted() && (onlyConflicts || consistency.equals("snapshot"))) {
-            throw malformedParameter("A snapshot or a search for conflicts cannot list 'deleted' keys.");
-        } else if (consistency.equals("snapshot")) {
-            if (onlyConflicts || request.query().has("limit") || request.query().has("after")) {
-                throw malformedParameter(
-                        "A snapshot returns all keys at once, so it takes no 'limit', 'after' or 'conflicts'."
-                                + " Select fewer keys with 'prefix', 'start' and 'end'.");
-            }
-            return service.snapshot(request.caller(), span, asked.values(), service.timeoutMillis(request))
-                    .map(items -> toResponse(items, Optional.empty(), asked.values()));
-        } else if (!consistency.equals("linearizable")) {
-            throw malformedParameter("The 'consistency' of a list must be linearizable or snapshot.");
-        } else if (onlyConflicts && !span.delimiter().isEmpty()) {
-            throw malformedParameter("A search for conflicts cannot have a 'delimiter'.");
-        }
-        // Workers send the versions only with the values. One request searches one page, which bounds its cost.
-        ListParameters searched = onlyConflicts ? new ListParameters(asked.after(), MAX_LIST_KEYS, true) : asked;
-        long now = service.wallClock();
-        return service.list(request.caller(), span, searched, service.timeoutMillis(request))
-                .map(page -> onlyConflicts
-                        ? page.filter(item -> SharedKeyRules.conflicts(item.shared(), now) > 0, asked.limit())
-                        : page)
-                .map(page -> toResponse(page.items(), page.next(), asked.values()));
-    }
-
-    private ApiResponse toResponse(List<ListedKey> items, Optional<String> next, boolean withValues) {
-        JsonArray keys = new JsonArray();
-        JsonArray folders = new JsonArray();
-        JsonArray deleted = new JsonArray();
-        JsonObject historyBytes = new JsonObject();
-        for (ListedKey item : items) {
-            if (item.historyBytes() > 0) {
-                historyBytes.put(item.key().text(), item.historyBytes());
-            }
-            if (item.isFolder()) {
-                folders.add(item.key().text());
-            } else if (item.isDeleted()) {
-                deleted.add(item.key().text());
-            } else {
-                keys.add(toJson(item, withValues));
-            }
-        }
-        JsonObject json = new JsonObject().put("keys", keys);
-        next.ifPresent(token -> json.put("next", token));
-        if (!historyBytes.isEmpty()) {
-            json.put("history_bytes", historyBytes);
-        }
-        if (!deleted.isEmpty()) {
-            json.put("deleted", deleted);
-        }
-        return ApiResponse.json(200, folders.isEmpty() ? json : json.put("folders", folders));
-    }
-
-    private JsonObject toJson(ListedKey item, boolean withValue) {
-        JsonObject json = JsonObject.of("key", item.key().text());
-        ResultJson.putKey(json, item.metadata(), withValue ? item.value() : Optional.empty());
-        long conflicts = SharedKeyRules.conflicts(item.shared(), service.wallClock());
-        return conflicts > 0 ? json.put("conflicts", conflicts) : json;
     }
 
     public static Bytes key(ApiRequest request) {

@@ -54,9 +54,7 @@ public record LongPollEndpoint(
         }
         Bytes key = keyOf.apply(request);
         request.caller().requireRead(key);
-        watchService.readiness().refusal().ifPresent(detail -> {
-            throw new ProblemException(ProblemType.UNAVAILABLE, detail);
-        });
+        requireReady(watchService);
         boolean absenceIsChange = request.listHeader(HttpHeaders.IF_NONE_MATCH).isPresent();
         Caller caller = request.caller();
         caller.turn().leave();
@@ -75,6 +73,12 @@ public record LongPollEndpoint(
         // The key may change between the first read and the moment the subscription takes effect.
         subscription.whenCovered(key).onSuccess(covered -> poll.loop.requestRead());
         return response;
+    }
+
+    static void requireReady(WatchService watches) {
+        watches.readiness().refusal().ifPresent(detail -> {
+            throw new ProblemException(ProblemType.UNAVAILABLE, detail);
+        });
     }
 
     /**

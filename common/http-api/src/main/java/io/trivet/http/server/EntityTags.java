@@ -15,6 +15,8 @@ import java.util.Optional;
  * @param any whether the header is {@code *}
  */
 public record EntityTags(boolean any, List<Tag> tags) {
+    public static final EntityTags NONE = new EntityTags(false, List.of());
+
     private static final int STAMP_BYTES = 16;
 
     private static final EntityTags ANY = new EntityTags(true, List.of());
@@ -28,6 +30,11 @@ public record EntityTags(boolean any, List<Tag> tags) {
     public static Optional<EntityTags> parse(String header) {
         String text = header.strip();
         return text.equals("*") ? Optional.of(ANY) : new Parser(text).list().map(tags -> new EntityTags(false, tags));
+    }
+
+    /** Compares as If-None-Match does, so a weak tag counts too. */
+    public boolean matches(String opaque) {
+        return any || tags.stream().anyMatch(tag -> tag.opaque.equals(opaque));
     }
 
     /** Splitting at commas would not work, because tags may contain commas. */

@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A plain read, write or transaction that has arrived in one piece. The parser accepts only a strict subset of HTTP,
- * about whose meaning no two parsers can disagree.
+ * A plain read, list, write or transaction that has arrived in one piece. The parser accepts only a strict subset of
+ * HTTP, about whose meaning no two parsers can disagree.
  */
 record FastRequest(HttpMethod method, String uri, MultiMap headers, byte[] body) {
 
@@ -22,6 +22,7 @@ record FastRequest(HttpMethod method, String uri, MultiMap headers, byte[] body)
     private static final String LINE_END = "\r\n";
     private static final String VERSION = " HTTP/1.1\r\n";
     private static final String KEY_PATH = " /v1/kv/";
+    private static final String LIST_PATH = " /v1/kv?";
     private static final String TRANSACTION_PATH = " /v1/txn";
     private static final HttpMethod[] METHODS = {HttpMethod.GET, HttpMethod.PUT, HttpMethod.DELETE, HttpMethod.POST};
 
@@ -36,7 +37,9 @@ record FastRequest(HttpMethod method, String uri, MultiMap headers, byte[] body)
         String text = new String(bytes, 0, headLimit, StandardCharsets.ISO_8859_1);
         int uriStart = text.indexOf(' ') + 1;
         int uriEnd = endOfText(text, uriStart, '!');
-        boolean isForKeys = text.startsWith(KEY_PATH, uriStart - 1) || text.startsWith(TRANSACTION_PATH, uriStart - 1);
+        boolean isForKeys = text.startsWith(KEY_PATH, uriStart - 1)
+                || text.startsWith(LIST_PATH, uriStart - 1)
+                || text.startsWith(TRANSACTION_PATH, uriStart - 1);
         if (isForKeys && text.startsWith(VERSION, uriEnd)) {
             for (HttpMethod method : METHODS) {
                 if (method.name().length() == uriStart - 1 && text.startsWith(method.name())) {

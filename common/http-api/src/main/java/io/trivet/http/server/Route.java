@@ -25,6 +25,8 @@ public record Route(
     /** The query parameter that turns a request into a long poll. */
     public static final String WAIT = "wait";
 
+    private static final Pattern WAIT_OR_ESCAPED_NAME = Pattern.compile("(?:^|&)(?:wait|[^&=%]*+%)");
+
     /** Says whether the endpoint learns that its client has left. Such a request cannot take the {@link FastPath}. */
     public enum Disconnects {
         IGNORED,
@@ -73,11 +75,15 @@ public record Route(
         return accessesKeys() || privilege == Privilege.KEYS;
     }
 
-    /** Decides without decoding the query, in which an escape may hide the parameter. */
     boolean mayNoticeDisconnect(String rawQuery) {
         return disconnects == Disconnects.NOTICED
-                || disconnects == Disconnects.NOTICED_WHILE_WAITING
-                        && (rawQuery.contains(WAIT) || rawQuery.contains("%"));
+                || disconnects == Disconnects.NOTICED_WHILE_WAITING && mayWait(rawQuery);
+    }
+
+    /** Decides without decoding the query. An escape in a name may hide the parameter, but one in a value cannot. */
+    private static boolean mayWait(String rawQuery) {
+        return (rawQuery.contains(WAIT) || rawQuery.contains("%"))
+                && WAIT_OR_ESCAPED_NAME.matcher(rawQuery).find();
     }
 
     /** Serves one route. */

@@ -50,12 +50,16 @@ public final class PreconditionParser {
                         ProblemType.MALFORMED_HEADER, name + " must be one ETag of this key, including its quotes."));
     }
 
-    private static Match match(String name, String header, boolean weak) {
-        EntityTags list = EntityTags.parse(header)
+    public static EntityTags parseTags(String name, String header) {
+        return EntityTags.parse(header)
                 .filter(tags -> tags.tags().size() <= MAX_TAGS)
                 .orElseThrow(() -> new ProblemException(
                         ProblemType.MALFORMED_HEADER,
                         name + " must be '*' or a list of at most " + MAX_TAGS + " ETags in double quotes."));
+    }
+
+    private static Match match(String name, String header, boolean weak) {
+        EntityTags list = parseTags(name, header);
         if (list.any()) {
             return Match.ANY;
         }

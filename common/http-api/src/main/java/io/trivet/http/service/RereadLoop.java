@@ -37,8 +37,11 @@ public final class RereadLoop {
 
     /** Watches the prefix until this loop closes. Returns empty if the node accepts no more watchers. */
     public Optional<WatchHub.Subscription> watch(WatchService watches, Bytes prefix, WatchListener listener) {
-        Optional<WatchHub.Subscription> subscription =
-                watches.watchers().watch(new WatchFilter(prefix, false, false), Optional.empty(), listener);
+        return watch(watches, new WatchFilter(prefix, false, false), listener);
+    }
+
+    Optional<WatchHub.Subscription> watch(WatchService watches, WatchFilter filter, WatchListener listener) {
+        Optional<WatchHub.Subscription> subscription = watches.watchers().watch(filter, Optional.empty(), listener);
         subscription.ifPresent(subscriptions::add);
         return subscription;
     }
