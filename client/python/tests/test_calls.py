@@ -118,6 +118,16 @@ def test_batches_and_lists_span_several_requests(db: Trivet, key: str) -> None:
     assert list(db.snapshot(key)) == keys
 
 
+def test_waits_until_a_snapshot_changes(db: Trivet, key: str) -> None:
+    known = db.snapshot(key)
+    assert known.etag
+    assert db.wait_for_change(known, wait=0.1) is known
+    db.put(key, "1")
+    changed = db.wait_for_change(known)
+    assert changed[key].text == "1"
+    assert changed.etag == db.snapshot(key).etag != known.etag
+
+
 def test_a_batch_keeps_its_order_and_reports_each_outcome(db: Trivet, key: str) -> None:
     with pytest.raises(BatchError) as caught:
         db.batch().get(key).increment(key).put(key, "x", if_absent=True).get(key).delete(key).execute()

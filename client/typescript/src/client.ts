@@ -8,6 +8,7 @@ import { WriteCertainty } from "./idempotency.js";
 import { Lease, type LockOptions } from "./lock.js";
 import type { Reply } from "./node.js";
 import { Transaction, type WriteResult } from "./operations.js";
+import { Snapshot } from "./snapshot.js";
 import { watch, type WatchEvent, type WatchOptions } from "./watch.js";
 import { decodeJson, encodePath, Entry, type Item, type Query } from "./wire.js";
 
@@ -26,8 +27,14 @@ export interface ListOptions extends CallOptions {
   reverse?: boolean | undefined;
 }
 
+export interface WaitOptions extends CallOptions {
+  /** From 100 ms to 30 s, which is the default. */
+  waitMs?: number | undefined;
+}
+
 const WRITE_OPTIONS = ["ifMatch", "ifAbsent", "signal"];
 const PAGE_KEYS = 500;
+const MAX_WAIT_MS = 30_000;
 
 /** A client for one cluster. It connects on demand, and retries at other nodes. Share it within your program. */
 export class Trivet implements AsyncDisposable {
@@ -128,15 +135,32 @@ export class Trivet implements AsyncDisposable {
   }
 
   /** Returns the keys as they were at one moment. Fails if there are more than 10,000. */
-  async snapshot(prefix = "", options: ListOptions = {}): Promise<Map<string, Entry>> {
-    const { entries } = await this.#page(prefix, options, { consistency: "snapshot" });
-    return new Map(entries.map((entry) => [entry.key, entry]));
+  async snapshot(prefix = "", options: ListOptions = {}): Promise<Snapshot> {
+    const query = { ...listQuery(prefix, options), consistency: "snapshot" };
+    const decode = (reply: Reply) => Snapshot.of(reply, query);
+    return this.#cluster.call({ method: "GET", path: "/v1/kv", kind: "slow", query, signal: options.signal, decode });
+  }
+
+  /** Returns a new snapshot of the same keys once they have changed, or `known` itself after the wait. */
+  async waitForChange(known: Snapshot, options: WaitOptions = {}): Promise<Snapshot> {
+    args.checkOptions(options, ["waitMs", "signal"]);
+    const query = Snapshot.queryOf(known);
+    return this.#cluster.call({
+      method: "GET",
+      path: "/v1/kv",
+      kind: "slow",
+      query,
+      headers: { "if-none-match": known.etag },
+      // A node of release 1.2 rejects every wait, so a loop cannot spin on its answers.
+      waitUntil: performance.now() + args.checkRange("waitMs", options.waitMs ?? MAX_WAIT_MS, 100, MAX_WAIT_MS),
+      signal: options.signal,
+      decode: (reply) => (reply.status === 304 ? known : Snapshot.of(reply, query)),
+    });
   }
 
   #page(prefix: string, options: ListOptions, paging: Query) {
-    args.checkOptions(options, ["start", "end", "reverse", "signal"]);
-    const { signal, ...range } = options;
-    const query = { prefix: args.checkText("prefix", prefix), values: true, ...range, ...paging };
+    const { signal } = options;
+    const query = { ...listQuery(prefix, options), ...paging };
     const decode = ({ body }: Reply) => {
       const { keys, next } = decodeJson<{ keys: Item[]; next?: string }>(body);
       return { entries: keys.map((item) => new Entry(item)), next };
@@ -214,4 +238,10 @@ function toEntry(key: string, reply: Reply): Entry {
     expires_at: headers["trivet-expires-at"]?.toString(),
   };
   return new Entry({ ...item, ...versionOf(reply) }, reply.body);
+}
+
+function listQuery(prefix: string, options: ListOptions): Query {
+  args.checkOptions(options, ["start", "end", "reverse", "signal"]);
+  const { start, end, reverse } = options;
+  return { prefix: args.checkText("prefix", prefix), values: true, start, end, reverse };
 }

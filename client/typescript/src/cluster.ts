@@ -25,13 +25,13 @@ export interface TrivetOptions {
 export interface Call<T> extends CallOptions {
   method: "GET" | "PUT" | "POST" | "DELETE";
   path: string;
-  /** A slow call gets more time at its first node. Locks and watches never wait for a free connection. */
+  /** A slow call gets more time at its first node. Locks, waits and watches never wait for a free connection. */
   kind?: "slow" | "lock" | "watch" | undefined;
   query?: Query;
   headers?: Record<string, string | undefined>;
   body?: Buffer;
   write?: WriteCertainty | undefined;
-  /** The node may wait for a lock until this time. All times are those of `performance.now()`. */
+  /** The node may wait for a lock or a change until this time. All times are those of `performance.now()`. */
   waitUntil?: number | undefined;
   deadline?: number | undefined;
   /** Limits the first attempt. Each further attempt gets this much more. */
@@ -120,7 +120,7 @@ export class Cluster {
       path: `${call.path}?${encodeQuery(query)}`,
       headers: Object.fromEntries(Object.entries(headers).filter(([, value]) => value !== undefined)),
       body: call.body,
-      unqueued: call.kind === "lock" || call.kind === "watch",
+      unqueued: call.kind === "lock" || call.kind === "watch" || waitMs > 0,
       patience: Math.ceil(count / this.#nodes.length),
       limitMs: waitMs + timeoutMs + RESPONSE_MS,
       deadline,
@@ -133,7 +133,8 @@ export class Cluster {
     let reply: Reply | undefined;
     try {
       reply = await node.send(attempt);
-      const problem = reply.status < 300 ? undefined : readProblem(reply);
+      const isUnchanged = reply.status === 304 && call.method === "GET" && call.waitUntil !== undefined;
+      const problem = reply.status < 300 || isUnchanged ? undefined : readProblem(reply);
       this.wasReached ||= problem?.type !== "unexpected-response";
       if (problem && problem.type !== "no-such-key" && problem.type !== "no-such-lease") {
         return { problem, date: reply.message.headers.date };

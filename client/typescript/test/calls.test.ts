@@ -24,6 +24,16 @@ test("stores text, bytes and JSON", async (t) => {
   assert.deepEqual([await db.delete(key), await db.delete(key)], [true, false]);
 });
 
+test("waits until a snapshot changes", async (t) => {
+  const { db, key } = connect(t);
+  const known = await db.snapshot(key);
+  assert.equal(await db.waitForChange(known, { waitMs: 100 }), known);
+  const [changed] = await Promise.all([db.waitForChange(known), db.put(key, "1")]);
+  assert.equal(changed.get(key)?.text(), "1");
+  assert.notEqual(changed.etag, known.etag);
+  assert.equal(changed.etag, (await db.snapshot(key)).etag);
+});
+
 test("accepts any legal key", async (t) => {
   const { db, key: prefix } = connect(t);
   const names = ["user#42", "a b+c", "a/../b", "?%2F&", "😀", "/increment", '"by":"1"'];

@@ -14,7 +14,7 @@ from ._errors import (
 )
 from ._lock import Lease
 from ._transaction import Transaction, TransactionResult
-from ._values import Entry, WriteResult
+from ._values import Entry, Snapshot, WriteResult
 from ._watch import Event, Watch
 
 __all__ = [
@@ -29,6 +29,7 @@ __all__ = [
     "LockTimeoutError",
     "NotDoneError",
     "OutcomeUnknownError",
+    "Snapshot",
     "Transaction",
     "TransactionResult",
     "Trivet",

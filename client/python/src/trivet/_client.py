@@ -20,6 +20,7 @@ from ._values import (
     Duration,
     Entry,
     Json,
+    Snapshot,
     WriteResult,
     check_header,
     check_key,
@@ -33,6 +34,8 @@ from ._watch import Watch
 
 T = TypeVar("T")
 File = str | os.PathLike[str]
+
+_SHORTEST_WAIT = 0.1
 
 
 class Trivet(Writes[WriteResult, bool, int]):
@@ -121,9 +124,22 @@ class Trivet(Writes[WriteResult, bool, int]):
         """Yields the keys with a prefix in byte order, from `start` and below `end`. It fetches pages as you go."""
         return self._pages(_range(prefix, start, end) | {"limit": 500, "reverse": "true" if reverse else None})
 
-    def snapshot(self, prefix: str = "", *, start: str | None = None, end: str | None = None) -> dict[str, Entry]:
+    def snapshot(self, prefix: str = "", *, start: str | None = None, end: str | None = None) -> Snapshot:
         """Returns up to 10,000 keys as they were at one moment, so it never shows half a transaction."""
-        return {entry.key: entry for entry in self._pages(_range(prefix, start, end) | {"consistency": "snapshot"})}
+        query = _range(prefix, start, end) | {"consistency": "snapshot"}
+        return self._transport.call(Request("GET", "/v1/kv", query), lambda response: _snapshot_of(response, query))
+
+    def wait_for_change(self, known: Snapshot, *, wait: Duration = 30) -> Snapshot:
+        """Returns a new snapshot of the same keys once they have changed, or `known` itself after `wait`."""
+        seconds = check_seconds(wait, "wait", _SHORTEST_WAIT)
+        if seconds > 30:
+            raise ValueError("wait must not exceed 30 seconds.")
+        # A node of release 1.2 rejects every wait, so a loop cannot spin on its answers.
+        query, until = known._query, time.monotonic() + seconds
+        request = Request("GET", "/v1/kv", query, wait_until=until, shortest_wait=_SHORTEST_WAIT)
+        if known.etag:
+            request.headers["If-None-Match"] = known.etag
+        return self._transport.call(request, lambda reply: known if reply.status == 304 else _snapshot_of(reply, query))
 
     def batch(self) -> Batch:
         """Starts a batch, which `execute()` sends. Operations on the same key run in order."""
@@ -203,6 +219,12 @@ def _write_result_of(response: BaseHTTPResponse) -> WriteResult:
 def _page_of(response: BaseHTTPResponse) -> tuple[list[Entry], str | None]:
     page = response.json()
     return [entry_of(item) for item in page["keys"]], page.get("next")
+
+
+def _snapshot_of(response: BaseHTTPResponse, query: Json) -> Snapshot:
+    snapshot = Snapshot((entry.key, entry) for entry in _page_of(response)[0])
+    snapshot.etag, snapshot._query = response.headers.get("ETag"), query
+    return snapshot
 
 
 def _range(prefix: str, start: str | None, end: str | None) -> Json:

@@ -38,6 +38,7 @@ class Request:
     certainty: Certainty = field(default_factory=lambda: Certainty(writes=False))
     patience: float = 1  # The seconds of silence after which the call moves to the next node.
     wait_until: float = 0  # The node may delay its answer until this time.
+    shortest_wait: float = 0  # An attempt after that time still asks for this wait.
     stream: bool = False
     survives_close: bool = False
     sent_at: float = 0
@@ -141,7 +142,7 @@ class Transport:
         try:
             response = self._send(request, patience)
             try:
-                if 200 <= response.status < 300:
+                if 200 <= response.status < 300 or (response.status == 304 and request.wait_until):
                     self.was_reached = True
                     return decode(response)
                 problem = problem_of(response.status, response.json())
@@ -158,7 +159,7 @@ class Transport:
 
     def _send(self, request: Request, patience: float) -> BaseHTTPResponse:
         query = [f"{name}={quote(str(value), safe='')}" for name, value in request.query.items() if value is not None]
-        wait = max(request.wait_until - request.sent_at, 0)
+        wait = max(request.wait_until - request.sent_at, request.shortest_wait)
         if wait:
             query.append(f"wait={format_seconds(wait)}")
         if not request.stream:

@@ -40,6 +40,13 @@ class Entry:
         return json.loads(self.value)
 
 
+class Snapshot(dict[str, Entry]):
+    """The entries of one moment, by key. The `etag` is None if a node of release 1.2 has answered."""
+
+    etag: str | None
+    _query: Json
+
+
 def entry_of(item: Json) -> Entry:
     value = item["value"]
     data = value["text"].encode() if "text" in value else base64.b64decode(value["base64"])

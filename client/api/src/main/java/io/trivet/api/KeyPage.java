@@ -11,9 +11,20 @@ import java.util.Optional;
  * @param next the argument of {@link ListOptions#setAfter} for the next page; empty on the last page
  * @param folders their names include the prefix and the {@link ListOptions#setDelimiter delimiter}
  * @param historyBytes the size of each key's history, also for deleted keys; see {@link ListOptions#setHistoryBytes}
+ * @param etag names the state of a snapshot; empty for other lists, and if a node of release 1.2 has answered
  */
 public record KeyPage(
-        List<KeyValue> entries, Optional<String> next, List<String> folders, Map<String, Integer> historyBytes) {
+        List<KeyValue> entries,
+        Optional<String> next,
+        List<String> folders,
+        Map<String, Integer> historyBytes,
+        Optional<String> etag) {
+    /** Creates a page without an ETag. */
+    public KeyPage(
+            List<KeyValue> entries, Optional<String> next, List<String> folders, Map<String, Integer> historyBytes) {
+        this(entries, next, folders, historyBytes, Optional.empty());
+    }
+
     /** Creates a page without the sizes of histories. */
     public KeyPage(List<KeyValue> entries, Optional<String> next, List<String> folders) {
         this(entries, next, folders, Map.of());

@@ -107,6 +107,10 @@ record KeyCalls(BlockingRuntime runtime, JsonCodec json) {
         return runtime.start("list", prefix, client -> client.list(prefix, options));
     }
 
+    PendingCall<KeyPage> waitForChange(String prefix, ListOptions options, KeyPage known, Duration wait) {
+        return runtime.start("wait", prefix, client -> client.waitForChange(prefix, options, known, wait));
+    }
+
     PendingCall<KeyHistory> history(String key) {
         return runtime.start("history", key, client -> client.history(key));
     }

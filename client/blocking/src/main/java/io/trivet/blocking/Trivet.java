@@ -242,6 +242,11 @@ public final class Trivet implements AutoCloseable {
         return calls.page(prefix, options).await();
     }
 
+    /** Waits up to 30 s until a snapshot from {@link #page} changes. Returns the new snapshot, or {@code known}. */
+    public KeyPage waitForChange(String prefix, ListOptions options, KeyPage known, Duration wait) {
+        return calls.waitForChange(prefix, options, known, wait).await();
+    }
+
     /** Lists keys with other options. The limit is the size of each page. */
     public Iterable<KeyValue> list(String prefix, ListOptions options) {
         if (options.getDelimiter() != null) {

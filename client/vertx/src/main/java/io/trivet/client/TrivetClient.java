@@ -161,6 +161,14 @@ public interface TrivetClient {
     /** Returns one page of keys. Each key is as fresh as a read. A page is a snapshot only if you ask for one. */
     Future<KeyPage> list(String prefix, ListOptions options);
 
+    /**
+     * Waits until a snapshot changes. The result is the new snapshot, and {@code known} if nothing has changed.
+     *
+     * @param options those with which you have listed {@code known}; they must ask for a snapshot
+     * @param wait from 100 ms to 30 s; it adds to the client's timeout
+     */
+    Future<KeyPage> waitForChange(String prefix, ListOptions options, KeyPage known, Duration wait);
+
     /** Counts the keys that start with the prefix. The count is not a snapshot, and each request has the timeout. */
     default Future<Long> count(String prefix) {
         return count(prefix, null, null);

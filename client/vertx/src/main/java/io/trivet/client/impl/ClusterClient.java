@@ -171,6 +171,11 @@ public final class ClusterClient implements TrivetClient {
     }
 
     @Override
+    public Future<KeyPage> waitForChange(String prefix, ListOptions options, KeyPage known, Duration wait) {
+        return call("wait", KeyRequests.longPoll(prefix, options, known, wait), options.getTimeout());
+    }
+
+    @Override
     public Future<Long> count(String prefix, String start, String end) {
         RequestUri keys = RequestUri.ofKeys("/v1/count", prefix, start, end);
         return new PagedRequest(dispatcher, cancelled, "count", HttpMethod.GET, keys).sum("count");

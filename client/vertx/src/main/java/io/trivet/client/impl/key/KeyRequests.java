@@ -71,13 +71,17 @@ public final class KeyRequests {
      * @param known null to wait until the key exists
      */
     public static NodeRequest<Optional<KeyValue>> longPoll(String key, KeyValue known, Duration wait) {
-        OptionsCheck.require(
-                wait.toMillis() >= 100 && wait.toMillis() <= 30_000, "wait", "must be between 100 ms and 30 s");
         NodeRequest<Optional<KeyValue>> request = read(key, uri(key), known);
         request.header("if-none-match", "known", known == null ? null : known.etag());
         request.key = key;
-        request.waitMillis = wait.toMillis();
+        request.waitMillis = waitMillis(wait);
         return request;
+    }
+
+    private static long waitMillis(Duration wait) {
+        OptionsCheck.require(
+                wait.toMillis() >= 100 && wait.toMillis() <= 30_000, "wait", "must be between 100 ms and 30 s");
+        return wait.toMillis();
     }
 
     private static NodeRequest<Optional<KeyValue>> read(String key, RequestUri uri, KeyValue known) {
@@ -172,7 +176,24 @@ public final class KeyRequests {
     }
 
     public static NodeRequest<KeyPage> list(String prefix, ListOptions options) {
-        RequestUri uri = RequestUri.ofKeys("/v1/kv", prefix, options.getStart(), options.getEnd())
+        return new NodeRequest<>(HttpMethod.GET, listUri(prefix, options), Kind.SLOW, KeyRequests::page);
+    }
+
+    /** A node of release 1.2 rejects the parameter {@code wait}, so a loop cannot spin on its answers. */
+    public static NodeRequest<KeyPage> longPoll(String prefix, ListOptions options, KeyPage known, Duration wait) {
+        OptionsCheck.require(options.isSnapshot(), "snapshot", "must be set to wait for a change");
+        NodeRequest<KeyPage> request = new NodeRequest<>(
+                HttpMethod.GET,
+                listUri(prefix, options),
+                Kind.SLOW,
+                response -> response.status() == 304 ? known : page(response));
+        request.header("if-none-match", "known", known.etag().orElse(null));
+        request.waitMillis = waitMillis(wait);
+        return request;
+    }
+
+    private static RequestUri listUri(String prefix, ListOptions options) {
+        return RequestUri.ofKeys("/v1/kv", prefix, options.getStart(), options.getEnd())
                 .with("reverse", options.isReverse() ? "true" : null)
                 .with("delimiter", options.getDelimiter())
                 .with("consistency", options.isSnapshot() ? "snapshot" : null)
@@ -181,18 +202,20 @@ public final class KeyRequests {
                 .with("values", Boolean.toString(options.isValues()))
                 .with("deleted", options.isHistoryBytes() ? "true" : null)
                 .with("conflicts", options.isOnlyConflicts() ? "true" : null);
-        return new NodeRequest<>(HttpMethod.GET, uri, Kind.SLOW, response -> {
-            JsonObject page = response.json();
-            List<KeyValue> entries = page.getJsonArray("keys").stream()
-                    .map(entry -> StoredValue.of((JsonObject) entry))
-                    .toList();
-            List<String> folders = page.getJsonArray("folders", JsonArray.of()).stream()
-                    .map(String.class::cast)
-                    .toList();
-            Map<String, Integer> historyBytes = page.getJsonObject("history_bytes", JsonObject.of()).stream()
-                    .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, size -> (Integer) size.getValue()));
-            return new KeyPage(entries, Optional.ofNullable(page.getString("next")), folders, historyBytes);
-        });
+    }
+
+    private static KeyPage page(NodeResponse response) {
+        JsonObject page = response.json();
+        List<KeyValue> entries = page.getJsonArray("keys").stream()
+                .map(entry -> StoredValue.of((JsonObject) entry))
+                .toList();
+        List<String> folders = page.getJsonArray("folders", JsonArray.of()).stream()
+                .map(String.class::cast)
+                .toList();
+        Map<String, Integer> historyBytes = page.getJsonObject("history_bytes", JsonObject.of()).stream()
+                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, size -> (Integer) size.getValue()));
+        Optional<String> etag = Optional.ofNullable(response.headers().get("etag"));
+        return new KeyPage(entries, Optional.ofNullable(page.getString("next")), folders, historyBytes, etag);
     }
 
     public static String format(Duration duration) {

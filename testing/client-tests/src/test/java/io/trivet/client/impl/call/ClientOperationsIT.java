@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -44,6 +45,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -201,6 +203,36 @@ class ClientOperationsIT {
         Future<Optional<KeyValue>> deleted = client.waitForChange(known, Duration.ofSeconds(30));
         client.delete("a").await();
         assertEquals(Optional.empty(), deleted.await());
+    }
+
+    @Test
+    void waitsForChangesOfAFolder(TrivetClient client) {
+        ListOptions options = new ListOptions().setSnapshot(true).setDelimiter("/");
+        Duration wait = Duration.ofSeconds(30);
+        KeyPage empty = client.list("f/", options).await();
+        assertSame(
+                empty,
+                client.waitForChange("f/", options, empty, Duration.ofMillis(100))
+                        .await());
+
+        Future<KeyPage> written = client.waitForChange("f/", options, empty, wait);
+        client.transaction()
+                .put("f/a", "1")
+                .put("f/b", "1")
+                .put("f/sub/c", "1")
+                .commit()
+                .await();
+        KeyPage known = written.await();
+        assertEquals(
+                List.of(2, 1), List.of(known.entries().size(), known.folders().size()));
+
+        client.touch("f/a", MINUTE).await();
+        assertEquals(known.etag(), client.list("f/", options).await().etag());
+
+        // Only the leader knows of this expiry. The wait would end with a read too, but much later.
+        Future<KeyPage> expired = client.waitForChange("f/", options, known, wait);
+        client.touch("f/sub/c", Duration.ofSeconds(2)).await();
+        assertEquals(List.of(), expired.timeout(15, TimeUnit.SECONDS).await().folders());
     }
 
     @Test
