@@ -95,7 +95,7 @@ final class ConsulKeyTest extends ConsulFixture {
             return Future.succeededFuture();
         };
         assertThrows(IOException.class, () -> getStreamed("kv/k?keys&token=operator"));
-        assertEquals(5, server.backend.pages.get());
+        assertEquals(6, server.backend.pages.get(), "a small query and five pages");
     }
 
     private List<String> storeMoreNamesThanOneResultHolds() {
