@@ -106,12 +106,14 @@ class DamagedPagesIT {
         nodes.get(1).awaitExitForRefill();
     }
 
+    /** A list, a snapshot, a count and a deletion are the first requests to meet the lost page. */
     private void aLostPageHeals() throws IOException {
         files.whileStopped(() -> assertTrue(files.damagePageWith("value of k100 ", "rows", Kind.ZEROS)));
         assertTrue(w1.awaitServing());
         progress.log("A page of zeros: w1 lacks %d rows.", keys.badRowsOf("w1").size());
+        keys.deleteDuring("k102", keys::assertListsRight);
         TimedWait.until("healing w1", Duration.ofSeconds(120), () -> {
-            keys.assertAllRight();
+            keys.assertGetsRight();
             return keys.badRowsOf("w1").stream().findAny().map(Answer::toString);
         });
         assertOthersAreIntact();

@@ -1,5 +1,6 @@
 package io.trivet.system.damage;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.fixture.Waits;
@@ -8,17 +9,20 @@ import io.trivet.system.cluster.TestHttpClient.Request;
 import io.trivet.system.support.TimedWait;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Writes and deletes keys through a healthy node, and knows the only right answer to each GET. */
+/** Writes and deletes keys through a healthy node, and knows the only right answer to each GET and list. */
 public final class KnownKeys {
 
     /** Each of the three partitions has more keys than its leader caches. The cache would hide the damage. */
@@ -77,19 +81,91 @@ public final class KnownKeys {
         return "value of k%d in write %d;".formatted(key, writes).repeat(key % 10 == 9 ? 400 : 10);
     }
 
-    /** Reads all keys, and fails at the first wrong answer. */
+    /** Fails at the first wrong answer. The lists come first, because a GET would repair a damaged key. */
     public void assertAllRight() {
+        assertListsRight();
+        assertGetsRight();
+    }
+
+    public void assertGetsRight() {
         batches().forEach(this::assertRight);
+    }
+
+    /** Starts a list, a snapshot and a count together, so that none of them can rely on the repairs of another. */
+    public synchronized void assertListsRight() {
+        Supplier<List<JsonObject>> list = start(HttpMethod.GET, "/v1/kv?values=true&limit=1000&prefix=k");
+        Supplier<List<JsonObject>> snapshot = start(HttpMethod.GET, "/v1/kv?values=true&consistency=snapshot&prefix=k");
+        Supplier<List<JsonObject>> count = start(HttpMethod.GET, "/v1/count?prefix=k");
+        assertShows("the list", list.get());
+        assertShows("the snapshot", snapshot.get());
+        int found =
+                count.get().stream().mapToInt(page -> page.getInteger("count")).sum();
+        long least = keysWith("k").filter(key -> !mayHave(key, ABSENT)).count();
+        long most = keysWith("k")
+                .filter(key -> !mayHave(key, ABSENT) || unconfirmed.containsKey(key))
+                .count();
+        assertTrue(least <= found && found <= most, "The count is %d, not %d to %d.".formatted(found, least, most));
+    }
+
+    /** Deletes by prefix while the other requests run. Later checks expect that the keys are gone. */
+    public synchronized void deleteDuring(String prefix, Runnable requests) {
+        Supplier<List<JsonObject>> deletion = start(HttpMethod.DELETE, "/v1/kv?prefix=" + prefix);
+        keysWith(prefix).forEach(key -> unconfirmed.put(key, ABSENT));
+        requests.run();
+        deletion.get();
+        keysWith(prefix).forEach(key -> confirmed.put(key, unconfirmed.remove(key)));
+    }
+
+    private void assertShows(String name, List<JsonObject> pages) {
+        Map<String, String> shown = pages.stream()
+                .flatMap(page -> page.getJsonArray("keys").stream().map(JsonObject.class::cast))
+                .collect(Collectors.toMap(
+                        item -> item.getString("key"),
+                        item -> item.getJsonObject("value").getString("text")));
+        keysWith("k").forEach(key -> {
+            String value = shown.getOrDefault("k" + key, ABSENT);
+            assertTrue(
+                    mayHave(key, value),
+                    () -> "k%d must be '%.40s', but %s has '%.40s'".formatted(key, confirmed.get(key), name, value));
+        });
+    }
+
+    /** Sends the request for the first page at once. The result waits for all pages. */
+    private Supplier<List<JsonObject>> start(HttpMethod method, String path) {
+        Future<Answer> first = gateway.send(new Request(method, path, Map.of(), ""));
+        return () -> {
+            List<JsonObject> pages = new ArrayList<>();
+            JsonObject page = pageOf(new Request(method, path, Map.of(), ""), first);
+            for (pages.add(page); page.containsKey("next"); pages.add(page)) {
+                Request next = new Request(method, path + "&after=" + page.getString("next"), Map.of(), "");
+                page = pageOf(next, gateway.send(next));
+            }
+            return pages;
+        };
+    }
+
+    private JsonObject pageOf(Request request, Future<Answer> sent) {
+        Answer answer = orRepeated(request, await(sent));
+        assertEquals(200, answer.status(), () -> request.path() + ": " + answer);
+        return new JsonObject(answer.content());
+    }
+
+    private Answer orRepeated(Request request, Answer first) {
+        reads++;
+        failedReads += isAnswered(first) ? 0 : 1;
+        return isAnswered(first)
+                ? first
+                : TimedWait.poll(
+                        FAILOVER, Duration.ofMillis(200), () -> await(gateway.send(request)), KnownKeys::isAnswered);
+    }
+
+    private static IntStream keysWith(String prefix) {
+        return IntStream.range(0, KEYS).filter(key -> ("k" + key).startsWith(prefix));
     }
 
     private synchronized void assertRight(List<Integer> keys) {
         read(keys, "").forEach((key, first) -> {
-            reads++;
-            failedReads += isAnswered(first) ? 0 : 1;
-            Answer answer = isAnswered(first)
-                    ? first
-                    : TimedWait.poll(
-                            FAILOVER, Duration.ofMillis(200), () -> gateway.get(path(key)), KnownKeys::isAnswered);
+            Answer answer = orRepeated(Request.get(path(key)), first);
             assertTrue(
                     isRight(key, answer),
                     () -> "k%d must be '%.40s', but is %.400s".formatted(key, confirmed.get(key), answer));
@@ -116,9 +192,11 @@ public final class KnownKeys {
     }
 
     private boolean isRight(int key, Answer answer) {
-        String value = answer.status() == 404 ? ABSENT : answer.content();
-        return isAnswered(answer)
-                && (value.equals(confirmed.getOrDefault(key, ABSENT)) || value.equals(unconfirmed.get(key)));
+        return isAnswered(answer) && mayHave(key, answer.status() == 404 ? ABSENT : answer.content());
+    }
+
+    private boolean mayHave(int key, String value) {
+        return value.equals(confirmed.getOrDefault(key, ABSENT)) || value.equals(unconfirmed.get(key));
     }
 
     /** Waits until no failover compares the keys, which would repair them before any GET. */
@@ -136,7 +214,7 @@ public final class KnownKeys {
     }
 
     public synchronized String summary() {
-        return "%d confirmed writes and %d right GETs. Excused: %d writes with an unknown outcome, %d repeated GETs"
+        return "%d confirmed writes and %d right reads. Excused: %d writes with an unknown outcome, %d repeated reads"
                 .formatted(writes, reads, unconfirmed.size(), failedReads);
     }
 

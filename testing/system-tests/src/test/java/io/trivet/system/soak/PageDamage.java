@@ -30,7 +30,7 @@ import org.junit.jupiter.api.function.Executable;
 
 /**
  * Damages pages of a worker, lets it serve with them, and then replaces its database. The damage makes rows
- * unreadable. A silent loss of rows would allow wrong lists, which the soak's clients do not tolerate.
+ * unreadable. A silent loss could hit a write that not all replicas have yet, and the soak's clients would miss it.
  */
 final class PageDamage {
     private static final int KEYS = 20;
