@@ -62,11 +62,11 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
         failure.ifPresent(thrown -> {
             throw thrown;
         });
-        if (snapshotsHang && query.snapshot()) {
-            return Promise.<Page>promise().future();
-        }
         if (smallQueriesGiveUp && query.small()) {
             return Future.succeededFuture(Page.TOO_LARGE);
+        }
+        if (snapshotsHang && query.snapshot()) {
+            return Promise.<Page>promise().future();
         }
         if (!listable) {
             return Future.failedFuture(new UnavailableException("Partition 3 has no leader at the moment."));

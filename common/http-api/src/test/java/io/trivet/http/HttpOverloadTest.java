@@ -105,6 +105,8 @@ class HttpOverloadTest {
         try (HttpTestServer server = new HttpTestServer(oneAtATime);
                 RawHttpClient first = server.connect();
                 RawHttpClient second = server.connect()) {
+            // A small snapshot gives up instead of waiting for busy keys.
+            server.backend.smallQueriesGiveUp = true;
             server.backend.snapshotsHang = true;
             first.send(snapshot);
             second.send(snapshot);
