@@ -7,6 +7,7 @@ import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -69,14 +70,15 @@ final class CachedFolder {
     ListPage page(KeySpan span, int limit, boolean withValues) {
         Bytes from = span.from();
         Bytes to = span.to();
-        NavigableMap<Bytes, ListedKey> selected =
-                items.subMap(from, true, from.compareTo(to) < 0 ? to : from, false);
-        List<ListedKey> found = (span.reverse() ? selected.descendingMap() : selected)
-                .values().stream()
-                        .limit(limit + 1L)
-                        .map(item -> withValues ? item : item.withoutValue())
-                        .toList();
-        return new ListPage(found.subList(0, Math.min(limit, found.size())), found.size() > limit);
+        NavigableMap<Bytes, ListedKey> selected = items.subMap(from, true, from.compareTo(to) < 0 ? to : from, false);
+        List<ListedKey> found = new ArrayList<>();
+        for (ListedKey item : (span.reverse() ? selected.descendingMap() : selected).values()) {
+            if (found.size() == limit) {
+                return new ListPage(found, true);
+            }
+            found.add(withValues ? item : item.withoutValue());
+        }
+        return new ListPage(found, false);
     }
 
     /** Succeeds also if the load has failed. The cache has dropped the folder then. */
@@ -94,6 +96,10 @@ final class CachedFolder {
 
     Bytes prefix() {
         return prefix;
+    }
+
+    boolean hasValues() {
+        return hasValues;
     }
 
     int keyCount() {

@@ -58,11 +58,10 @@ public final class ClusterKeyListing implements KeyListing {
             return Future.failedFuture(UnavailableException.noClusterMap());
         }
         long deadline = scheduler.nowMillis() + query.timeoutMillis();
-        if (!query.snapshot()) {
-            return page(query, deadline, LaneQuery.NO_SNAPSHOT);
-        }
-        SnapshotAttempt attempt = new SnapshotAttempt(query, deadline, false);
-        return query.small() ? attempt.runSmall() : Future.future(attempt::run);
+        Future<Page> page = query.snapshot()
+                ? new SnapshotAttempt(query, deadline, false).start()
+                : page(query, deadline, LaneQuery.NO_SNAPSHOT);
+        return query.small() ? page.otherwise(Page.TOO_LARGE) : page;
     }
 
     private Future<Page> page(Query query, long deadline, long snapshotId) {
@@ -78,8 +77,9 @@ public final class ClusterKeyListing implements KeyListing {
     }
 
     private Routes routesFor(Query query) {
-        OptionalInt group =
-                search.map().orElseThrow().partitionOfPrefix(query.span().prefix().array());
+        OptionalInt group = search.map()
+                .orElseThrow()
+                .partitionOfPrefix(query.span().prefix().array());
         return group.isPresent() ? routesTo(List.of(group.getAsInt())) : allRoutes();
     }
 
@@ -87,7 +87,8 @@ public final class ClusterKeyListing implements KeyListing {
     private Routes allRoutes() {
         if (recentRoutes.isEmpty() || scheduler.nowMillis() - recentRoutes.get().foundAt >= MAX_ROUTES_AGE_MILLIS) {
             int count = search.map().orElseThrow().partitions().size();
-            recentRoutes = Optional.of(routesTo(IntStream.range(0, count).boxed().toList()));
+            recentRoutes =
+                    Optional.of(routesTo(IntStream.range(0, count).boxed().toList()));
         }
         return recentRoutes.get();
     }
@@ -124,18 +125,21 @@ public final class ClusterKeyListing implements KeyListing {
             this.measured = new PageMerger(query);
         }
 
+        Future<Page> start() {
+            return query.small() ? runSmall() : Future.future(this::run);
+        }
+
         /** The request for the page is also the second round of marks, and their end. One lane needs no first round. */
-        Future<Page> runSmall() {
+        private Future<Page> runSmall() {
             boolean hasOneLane = routes.lanes.size() == 1;
             Future<?> marked = hasOneLane ? Future.succeededFuture() : markAll(Step.MARK);
             long markId = hasOneLane ? LaneQuery.OWN_MARK : id;
             return marked.compose(done -> new PageRequest(query, routes, deadline, markId, false).start())
                     .map(PageMerger::page)
-                    .onFailure(cause -> markAll(Step.END))
-                    .otherwise(Page.TOO_LARGE);
+                    .onFailure(cause -> markAll(Step.END));
         }
 
-        void run(Promise<Page> done) {
+        private void run(Promise<Page> done) {
             PageMerger all = new PageMerger(query);
             markAll(Step.MARK)
                     .compose(first -> FutureSequence.repeat(
@@ -255,8 +259,9 @@ public final class ClusterKeyListing implements KeyListing {
         }
 
         private void fetch(int worker, List<Integer> partitions) {
-            int limit =
-                    inShares ? KeyHash.likelyShare(query.limit(), partitions.size(), firstRoutes.partitions) : query.limit();
+            int limit = inShares
+                    ? KeyHash.likelyShare(query.limit(), partitions.size(), firstRoutes.partitions)
+                    : query.limit();
             LaneQuery asked = new LaneQuery(partitions, query.span(), limit, query.values(), snapshotId, query.small());
             Promise<LanePage> response = Promise.promise();
             send(worker, asked, Math.min(FIRST_REPEAT_MILLIS, 1 + query.timeoutMillis() / 2), response);
@@ -291,8 +296,8 @@ public final class ClusterKeyListing implements KeyListing {
         }
 
         private void retry(List<Integer> partitions) {
-            if (query.snapshot()) {
-                fail("A lane may have lost its mark.");
+            if (query.snapshot() || query.small()) {
+                fail("A lane may have lost its mark, or a small query would have to wait for a leader.");
             } else if (!done.future().isComplete()) {
                 Future.join(search.find(partitions), scheduler.delay(RETRY_DELAY_MILLIS))
                         .onComplete(found -> fetch(routesTo(partitions)));

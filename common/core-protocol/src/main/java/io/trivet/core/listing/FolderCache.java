@@ -29,7 +29,7 @@ final class FolderCache {
     private static final int MEMORY_DIVISOR = 2;
 
     private static final int MAX_CANDIDATES = 8_192;
-    private static final long LARGE_FOLDER_RETRY_MILLIS = 10_000;
+    private static final long RELOAD_PAUSE_MILLIS = 10_000;
 
     private final StoredKeys stored;
     private final Scheduler scheduler;
@@ -54,9 +54,9 @@ final class FolderCache {
             return Future.succeededFuture(Optional.empty());
         }
         CachedFolder folder = isHit ? cached : load(leaders, query);
-        return folder.loadEnded().map(ended -> byLastUse.remove(folder) && byLastUse.add(folder)
-                ? Optional.of(folder)
-                : Optional.empty());
+        return folder.loadEnded()
+                .map(ended ->
+                        byLastUse.remove(folder) && byLastUse.add(folder) ? Optional.of(folder) : Optional.empty());
     }
 
     /** Only the second list of a folder loads it, so that a client with ever new prefixes displaces nothing. */
@@ -68,39 +68,41 @@ final class FolderCache {
         } else if (candidates.size() >= MAX_CANDIDATES) {
             candidates.clear();
         }
-        Long loadAt = candidates.putIfAbsent(candidateOf(query), scheduler.nowMillis());
+        Long loadAt = candidates.putIfAbsent(
+                candidateOf(query.span().prefix(), query.includeValues()), scheduler.nowMillis());
         return loadAt != null && scheduler.nowMillis() >= loadAt;
     }
 
     /** A folder may be too large only with its values. */
-    private static int candidateOf(LaneQuery query) {
-        return 2 * query.span().prefix().hashCode() + (query.includeValues() ? 1 : 0);
+    private static int candidateOf(Bytes prefix, boolean withValues) {
+        return 2 * prefix.hashCode() + (withValues ? 1 : 0);
     }
 
     private CachedFolder load(LeaderGroup leaders, LaneQuery query) {
         Bytes prefix = query.span().prefix();
         CachedFolder folder = new CachedFolder(leaders, prefix, query.includeValues());
         Optional.ofNullable(byPrefix.get(prefix)).ifPresent(this::drop);
+        // An outdated folder keeps its former leaders in memory. No list uses it, so it soon is the eldest.
+        while (!byLastUse.isEmpty() && !eldest().leaders().isUnchanged()) {
+            drop(eldest());
+        }
         byPrefix.put(prefix, folder);
         byLastUse.add(folder);
         bytes += folder.bytes();
         leaders.leaders().forEach(this::observe);
         int valueBytes = query.includeValues() ? MAX_FOLDER_BYTES : 0;
         stored.read(leaders, KeySpan.of(prefix, Bytes.EMPTY), limitsOf(folder).pageSize(), valueBytes)
-                .onSuccess(page -> onLoaded(folder, query, page))
+                .onSuccess(page -> onLoaded(folder, page))
                 .onFailure(cause -> drop(folder))
                 .onComplete(ended -> folder.endLoad());
         return folder;
     }
 
-    private void onLoaded(CachedFolder folder, LaneQuery query, ListPage page) {
+    private void onLoaded(CachedFolder folder, ListPage page) {
         if (page.hasMore()) {
-            drop(folder);
+            evict(folder);
         }
         change(folder, () -> folder.load(page.items()));
-        if (!byLastUse.contains(folder)) {
-            candidates.put(candidateOf(query), scheduler.nowMillis() + LARGE_FOLDER_RETRY_MILLIS);
-        }
     }
 
     private void observe(Leader leader) {
@@ -143,20 +145,21 @@ final class FolderCache {
         bytes += folder.bytes();
         ConsensusSettings.Limits limits = limitsOf(folder);
         if (folder.keyCount() > limits.pageSize() || folder.bytes() > MAX_FOLDER_BYTES) {
-            drop(folder);
+            evict(folder);
         }
-        evict(limits.cache().laneBytes() / MEMORY_DIVISOR);
+        while (bytes > limits.cache().laneBytes() / MEMORY_DIVISOR) {
+            evict(eldest());
+        }
     }
 
-    /** Also evicts outdated folders, because they keep their former leaders in memory. */
-    private void evict(long maxBytes) {
-        while (!byLastUse.isEmpty()) {
-            CachedFolder eldest = byLastUse.iterator().next();
-            if (bytes <= maxBytes && eldest.leaders().isUnchanged()) {
-                return;
-            }
-            drop(eldest);
-        }
+    private CachedFolder eldest() {
+        return byLastUse.iterator().next();
+    }
+
+    /** Without the pause, lists of folders that do not fit would each pay for a load, and displace other folders. */
+    private void evict(CachedFolder folder) {
+        drop(folder);
+        candidates.put(candidateOf(folder.prefix(), folder.hasValues()), scheduler.nowMillis() + RELOAD_PAUSE_MILLIS);
     }
 
     private void drop(CachedFolder folder) {

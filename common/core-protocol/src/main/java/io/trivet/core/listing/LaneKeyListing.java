@@ -35,6 +35,9 @@ import java.util.function.Supplier;
 public final class LaneKeyListing {
     private static final long READ_TIMEOUT_MILLIS = 5_000;
 
+    /** No client waits longer. A scan takes that long only if it meets very many doubtful keys that are all absent. */
+    private static final long MAX_SCAN_MILLIS = 30_000;
+
     /** Keeps the response small enough for an ordinary RPC message. A page may exceed this by one value. */
     private static final int MAX_BYTES = 512 << 10;
 
@@ -122,6 +125,7 @@ public final class LaneKeyListing {
         private final LaneQuery request;
         private final Optional<CachedFolder> folder;
         private final Set<ListedKey> entries = new LinkedHashSet<>();
+        private final long deadline = scheduler.nowMillis() + MAX_SCAN_MILLIS;
 
         /** Overrides the present state of keys in a snapshot (N3). It grows during the scan. */
         private final Map<Bytes, Optional<ListedKey>> replaced;
@@ -157,6 +161,9 @@ public final class LaneKeyListing {
         }
 
         private Future<ListPage> query(KeySpan span, int limit) {
+            if (scheduler.nowMillis() > deadline) {
+                return Future.failedFuture("the scan has taken too long");
+            }
             int maxBytes = request.small() ? KeyListing.SMALL_BYTES : MAX_BYTES;
             return folder.map(cached -> Future.succeededFuture(cached.page(span, limit, request.includeValues())))
                     .orElseGet(() -> stored.read(leaders, span, limit, request.includeValues() ? maxBytes : 0));

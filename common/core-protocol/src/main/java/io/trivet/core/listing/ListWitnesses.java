@@ -8,6 +8,7 @@ import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.data.KeySpan;
+import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -31,6 +32,8 @@ final class ListWitnesses {
     private final Map<Integer, Long> avoidedUntil = new HashMap<>();
 
     private record Lane(int worker, String name) {}
+
+    private record Candidates(WorkerSet voters, WorkerSet behind) {}
 
     /**
      * Returns pages without values, or none if the leader is the only voter.
@@ -59,8 +62,12 @@ final class ListWitnesses {
 
         Future<List<ListPage>> ask(List<Leader> leaders, int attempt) {
             Map<Lane, List<Leader>> byLane = new LinkedHashMap<>();
+            // Many partitions have the same voters, and choosing for each would cost a fifth of the whole list.
+            Map<Candidates, Optional<Integer>> chosen = new HashMap<>();
             for (Leader leader : leaders) {
-                witnessOf(leader).ifPresent(worker -> {
+                Candidates candidates =
+                        new Candidates(leader.leadership().config().voters(), leader.replicasBehind());
+                chosen.computeIfAbsent(candidates, this::choose).ifPresent(worker -> {
                     Lane lane = new Lane(
                             worker,
                             env.client().laneOf(worker, leader.leadership().partition()));
@@ -69,22 +76,21 @@ final class ListWitnesses {
             }
             List<Future<List<ListPage>>> answers = new ArrayList<>();
             byLane.forEach((lane, some) -> answers.add(askWithRetries(lane.worker, some, attempt)));
-            return Future.all(answers).map(done -> answers.stream()
-                    .flatMap(pages -> pages.result().stream())
-                    .toList());
+            return Future.all(answers)
+                    .map(done -> answers.stream()
+                            .flatMap(pages -> pages.result().stream())
+                            .toList());
         }
 
         /** Among equally good voters, the one that follows the leader by number gets all requests. */
-        private Optional<Integer> witnessOf(Leader leader) {
+        private Optional<Integer> choose(Candidates candidates) {
             long now = env.scheduler().nowMillis();
             Comparator<Integer> bestFirst = Comparator.comparing(env.client()::isUnreachable)
                     .thenComparingLong(worker -> Math.max(now, avoidedUntil.getOrDefault(worker, now)))
-                    .thenComparing(leader.replicasBehind()::contains)
+                    .thenComparing(candidates.behind::contains)
                     .thenComparingLong(env.client().health().roundTrips()::millisTo)
                     .thenComparing(worker -> worker < env.self());
-            return leader.leadership().config().voters().without(env.self()).stream()
-                    .boxed()
-                    .min(bestFirst);
+            return candidates.voters.without(env.self()).stream().boxed().min(bestFirst);
         }
 
         /** The first answer counts, also if it is late. */
@@ -117,7 +123,8 @@ final class ListWitnesses {
             List<ReplicaRequest.PartitionBallot> ballots = leaders.stream()
                     .map(leader -> leader.leadership().proposer().partitionBallot())
                     .toList();
-            int share = KeyHash.likelyShare(limit, leaders.size(), group.leaders().size());
+            int share =
+                    KeyHash.likelyShare(limit, leaders.size(), group.leaders().size());
             return env.client()
                     .send(worker, new ReplicaRequest.ListSpan(ballots, span, share))
                     .map(response -> ((ReplicaResponse.SpanPage) response).page());

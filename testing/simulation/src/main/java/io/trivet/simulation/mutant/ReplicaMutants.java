@@ -61,6 +61,7 @@ final class ReplicaMutants {
                             .replace("storing.containsAll(config.joiningReplicas())", "true")),
             Mutant.of(
                     "F10: a replica drops its rows while it leads",
+                    Scenario.LIST_BY_REMOVED_LEADER,
                     in("PartitionReplica").replace("if (removed)", "if (false)")),
             Mutant.of(
                     "a removed replica stores delayed rows",

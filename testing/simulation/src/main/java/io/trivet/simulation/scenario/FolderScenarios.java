@@ -161,6 +161,16 @@ final class FolderScenarios {
         return expect(false, List.of().equals(list.result()), "the list lacks the lost key");
     }
 
+    /** A learns that it is removed before the others do, and drops its rows. No witness checks its list. */
+    Optional<String> removedLeader() {
+        leader.setFinalized(false);
+        cluster.change(cluster.config().beginChange(WorkerSet.of(B, C, D)), A, A, B, C, D);
+        cluster.change(cluster.config().completeChange(), B, A);
+        Future<LanePage> page = listing.list(ScriptedWorker.allKeys(LaneQuery.NO_SNAPSHOT));
+        cluster.run(100);
+        return expect(false, page.succeeded() && page.result().unservedPartitions().isEmpty(), "A has listed");
+    }
+
     /** The preferred witness is frozen, and no detector has noticed that yet. */
     Optional<String> frozenWitness() {
         cluster.drop(ScriptedCluster.isolate(B));

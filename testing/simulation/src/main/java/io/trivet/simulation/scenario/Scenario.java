@@ -77,6 +77,7 @@ public enum Scenario {
     LOAD_BEFORE_FINALIZATION(() -> new FolderScenarios().loadBeforeFinalization()),
     SHORT_PAGE_OF_WITNESS(() -> new FolderScenarios().shortPageOfWitness()),
     LIST_WITH_REMOVED_WITNESS(() -> new FolderScenarios().removedWitness()),
+    LIST_BY_REMOVED_LEADER(() -> new FolderScenarios().removedLeader()),
     LIST_WITH_FROZEN_WITNESS(() -> new FolderScenarios().frozenWitness()),
     WRITE_DURING_SMALL_SNAPSHOT(() -> new FolderScenarios().writeDuringSmallSnapshot()),
     DELAYED_ACQUISITION(LockScenarios::delayedAcquisition),

@@ -27,6 +27,9 @@ final class LaggingReplicas {
 
     /** Leaves out the leader, and the workers that are no longer replicas. */
     WorkerSet followers() {
+        if (behind.isEmpty()) {
+            return behind;
+        }
         WorkerSet removed = behind.minus(leadership.proposer().replicas());
         return behind.minus(removed).without(leadership.env().self());
     }
