@@ -27,6 +27,8 @@ final class RoundTripMeter {
     /** The first pings of a new process are slow, however near it is. */
     static final int MIN_SAMPLES = 3;
 
+    static final int MIN_SAMPLES_IN_ZONE = 10;
+
     /** The fixed timeouts already cover the round trips within a region. */
     private static final long CLOSE_MILLIS = 5;
 
@@ -73,7 +75,10 @@ final class RoundTripMeter {
         zones.forEach((zone, workers) -> {
             Deque<Long> recent = samples.computeIfAbsent(zone, first -> new ArrayDeque<>());
             long millis = recent.size() < MIN_SAMPLES ? 0 : Math.min(RoundTrips.MAX_MILLIS, Collections.min(recent));
-            if (millis >= (zone.equals(self.zone()) ? CLOSE_IN_ZONE_MILLIS : CLOSE_MILLIS)) {
+            // Only a second worker shows that the own zone's network is slow, rather than one machine.
+            boolean isSlowZone =
+                    millis >= CLOSE_IN_ZONE_MILLIS && workers.size() > 1 && recent.size() >= MIN_SAMPLES_IN_ZONE;
+            if (zone.equals(self.zone()) ? isSlowZone : millis >= CLOSE_MILLIS) {
                 workers.forEach(
                         worker -> distant.put(worker.heartbeat().node().number().getAsInt(), millis));
             }

@@ -54,9 +54,18 @@ class RoundTripMeterTest {
     }
 
     @Test
-    void countsOnlyALongDelayWithinTheOwnZone() {
+    void oneSlowWorkerDoesNotMakeTheOwnZoneDistant() {
         start(MembershipSamples.controller(here, "c1", 0));
-        assertEquals(80, millisAfter(RoundTripMeter.MIN_SAMPLES + 2));
+        assertEquals(0, millisAfter(RoundTripMeter.SAMPLES));
+    }
+
+    @Test
+    void countsOnlyALongAndLastingDelayWithinTheOwnZone() {
+        InMemoryNode second = network.addNode("w1", 0);
+        second.startHeartbeats(() -> MembershipSamples.worker(second, 1, 1, 1, Map.of()));
+        start(MembershipSamples.controller(here, "c1", 0));
+        assertEquals(0, millisAfter(RoundTripMeter.MIN_SAMPLES + 2));
+        assertEquals(80, millisAfter(RoundTripMeter.MIN_SAMPLES_IN_ZONE));
 
         pingMillis = 20;
         assertEquals(0, millisAfter(3));

@@ -4,6 +4,7 @@ import io.trivet.activity.ActivityRecorder;
 import io.trivet.activity.ClusterActivity;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.site.SiteStatus;
@@ -42,18 +43,12 @@ public final class Doctor {
     private final LinkProbe probe;
     private final SameServerWarning sameServer;
     private final CachedResult<NodeFacts> facts;
-    private final CachedResult<Reports> diagnosis;
+    private final CachedResult<Examination> diagnosis;
     private final ActivityRecorder recorder;
     private final CachedResult<ClusterActivity> activity;
     private Supplier<Future<Optional<Postgres>>> postgres = () -> Future.succeededFuture(Optional.empty());
     private Supplier<Future<Map<String, Long>>> groupSizes = () -> Future.succeededFuture(Map.of());
     private Supplier<Future<JsonObject>> sites = () -> Future.failedFuture("the node is starting");
-
-    private record Reports(JsonObject full, JsonObject withoutKeyNames) {
-        Reports(Examination found) {
-            this(new Diagnosis(found, true).toJson(), new Diagnosis(found, false).toJson());
-        }
-    }
 
     /** @param isRelayed tells whether messages to an address go through a third node */
     public Doctor(
@@ -74,7 +69,7 @@ public final class Doctor {
         this.probe = new LinkProbe(endpoint, scheduler, systemClock, isRelayed);
         this.sameServer = new SameServerWarning(this, scheduler, nodeList, cluster);
         this.facts = new CachedResult<>(scheduler, this::measure);
-        this.diagnosis = new CachedResult<>(scheduler, () -> examine().map(Reports::new));
+        this.diagnosis = new CachedResult<>(scheduler, this::examine);
         this.recorder = recorder;
         this.activity = new CachedResult<>(scheduler, this::gatherActivity);
     }
@@ -99,9 +94,9 @@ public final class Doctor {
         sameServer.onHeartbeat(sender);
     }
 
-    /** Returns the response to {@code GET /v1/diagnosis}. Callers share the result, and must not change it. */
+    /** Returns the response to {@code GET /v1/diagnosis}. Callers share the examination. */
     public Future<JsonObject> diagnose(boolean readsAllKeys) {
-        return diagnosis.get().map(reports -> readsAllKeys ? reports.full : reports.withoutKeyNames);
+        return diagnosis.get().map(found -> new Diagnosis(found, readsAllKeys).toJson());
     }
 
     public Future<ClusterActivity> activity() {
@@ -143,8 +138,8 @@ public final class Doctor {
     }
 
     private Future<NodeInventory> ownInventory(boolean withTokens) {
-        return groupSizes
-                .get()
+        boolean hasGroups = cluster.map().filter(ClusterMap::hasGroups).isPresent();
+        return (hasGroups ? groupSizes.get() : Future.succeededFuture(Map.<String, Long>of()))
                 .otherwise(Map.of())
                 .map(groups -> inventory.take(scheduler.nowMillis() - startMillis, withTokens, groups));
     }
@@ -172,8 +167,9 @@ public final class Doctor {
             answers.add(ask(node, new RpcRequest.GetInventory())
                     .map(answer -> inventories.put(node.name(), answer.inventory())));
         }
-        answers.add(ownInventory(true).map(own -> inventories.put(self, own)));
+        // Both use the same connection to PostgreSQL, and the facts matter more.
         answers.add(ownFacts().map(own -> byNode.put(self, own)));
+        answers.add(ownInventory(true).map(own -> inventories.put(self, own)));
         Future<JsonObject> siteStatus = sites.get();
         answers.add(siteStatus);
         var lastMinute = activity().map(Optional::of).otherwise(Optional.empty());

@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("d0b28d6c8fd2889c", digest("--seeds", "32"));
+        assertEquals("4227799a50f9176c", digest("--seeds", "32"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("08f2a55115b9b416", digest("--seeds", "10", "--watch"));
+        assertEquals("c0eaccdc678b3dd1", digest("--seeds", "10", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("c5b1a2628eaf5359", digest("--seeds", "5", "--transactions"));
+        assertEquals("611f2e6e68e32576", digest("--seeds", "5", "--transactions"));
     }
 }

@@ -186,7 +186,14 @@ final class LaneEvents implements ConsensusListener {
             LongAdder cachedLists,
             LongAdder uncachedLists) {
         Counters() {
-            this(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder());
+            this(
+                    new LongAdder(),
+                    new LongAdder(),
+                    new LongAdder(),
+                    new LongAdder(),
+                    new LongAdder(),
+                    new LongAdder(),
+                    new LongAdder());
         }
     }
 }

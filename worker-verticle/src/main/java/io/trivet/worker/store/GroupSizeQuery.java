@@ -31,6 +31,7 @@ final class GroupSizeQuery {
                     .ifPresent(name -> byGroup.merge(Bytes.of(name).text(), 1L, Long::sum));
         }
         byGroup.replaceAll((group, count) -> Math.round(100.0 * count / sample.size()));
+        byGroup.values().removeIf(percent -> percent == 0);
         return byGroup;
     }
 }

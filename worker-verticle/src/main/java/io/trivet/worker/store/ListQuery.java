@@ -55,14 +55,19 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
               + case when %s then octet_length(state) else 0 end as bytes,
             case when $11 then %s else 0 end as history_bytes
             """.formatted(
-                    HAS_INTENT, StateColumn.PLAIN_STATE, StateColumn.PLAIN_DIGEST, RowColumns.IS_SHARED, StateColumn.HISTORY_BYTES);
+                    HAS_INTENT,
+                    StateColumn.PLAIN_STATE,
+                    StateColumn.PLAIN_DIGEST,
+                    RowColumns.IS_SHARED,
+                    StateColumn.HISTORY_BYTES);
 
     /** A row with a history may be due although its value has not expired. */
     private static final String IS_LISTED =
             """
             (r.value is not null
               and (r.due_at is null or r.due_at > $7 or %s not between 1 and $7 or $10 and %s)
-              or $10 and %s or $11 and %s)""".formatted(StateColumn.PLAIN_DUE_AT, RowColumns.IS_SHARED, HAS_INTENT, StateColumn.HAS_HISTORY);
+              or $10 and %s or $11 and %s)
+            """.formatted(StateColumn.PLAIN_DUE_AT, RowColumns.IS_SHARED, HAS_INTENT, StateColumn.HAS_HISTORY);
 
     private static final String BY_PARTITION = """
             select r.* from unnest($3::int[]) as i(partition) left join partitions p using (partition),
@@ -152,8 +157,7 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
         }
 
         Request only(int partition) {
-            return new Request(
-                    List.of(partition), span, limit, partitionLimit, valueBytes, expiryCutoff, forLeader);
+            return new Request(List.of(partition), span, limit, partitionLimit, valueBytes, expiryCutoff, forLeader);
         }
 
         Request withoutPartitionLimit() {

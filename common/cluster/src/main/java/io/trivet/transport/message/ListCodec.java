@@ -40,10 +40,12 @@ final class ListCodec {
             fields(KeySpan.class, BYTES, NOT_SET, NOT_SET, always(false), NOT_SET, BYTES, always(false));
     static final Format<KeySpan> SPAN = Formats.of(ListCodec::writeSpan, ListCodec::readSpan);
 
-    static final Format<LaneQuery> PLAIN_QUERY =
-            fields(LaneQuery.class, PARTITION.list(), PLAIN_SPAN, INT, BOOLEAN, always(LaneQuery.NO_SNAPSHOT), always(false));
-    static final Format<LaneQuery> QUERY = fields(LaneQuery.class, PARTITION.list(), SPAN, INT, BOOLEAN, FIXED_LONG, always(false));
-    static final Format<LaneQuery> SMALL_QUERY = fields(LaneQuery.class, PARTITION.list(), SPAN, INT, BOOLEAN, FIXED_LONG, always(true));
+    static final Format<LaneQuery> PLAIN_QUERY = fields(
+            LaneQuery.class, PARTITION.list(), PLAIN_SPAN, INT, BOOLEAN, always(LaneQuery.NO_SNAPSHOT), always(false));
+    static final Format<LaneQuery> QUERY =
+            fields(LaneQuery.class, PARTITION.list(), SPAN, INT, BOOLEAN, FIXED_LONG, always(false));
+    static final Format<LaneQuery> SMALL_QUERY =
+            fields(LaneQuery.class, PARTITION.list(), SPAN, INT, BOOLEAN, FIXED_LONG, always(true));
 
     static final Format<List<ListedKey>> KEYS = keys(false);
     static final Format<LanePage> PAGE = fields(LanePage.class, KEYS, BOOLEAN, PARTITION.list());

@@ -131,12 +131,16 @@ public final class ClusterKeyListing implements KeyListing {
 
         /** The request for the page is also the second round of marks, and their end. One lane needs no first round. */
         private Future<Page> runSmall() {
-            boolean hasOneLane = routes.lanes.size() == 1;
-            Future<?> marked = hasOneLane ? Future.succeededFuture() : markAll(Step.MARK);
-            long markId = hasOneLane ? LaneQuery.OWN_MARK : id;
-            return marked.compose(done -> new PageRequest(query, routes, deadline, markId, false).start())
-                    .map(PageMerger::page)
-                    .onFailure(cause -> markAll(Step.END));
+            if (routes.lanes.size() == 1) {
+                return smallPage(LaneQuery.OWN_MARK);
+            }
+            return markAll(Step.MARK).compose(marked -> smallPage(id)).onFailure(cause -> markAll(Step.END));
+        }
+
+        private Future<Page> smallPage(long markId) {
+            return new PageRequest(query, routes, deadline, markId, false)
+                    .start()
+                    .map(PageMerger::page);
         }
 
         private void run(Promise<Page> done) {

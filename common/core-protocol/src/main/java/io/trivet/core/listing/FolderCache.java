@@ -59,11 +59,12 @@ final class FolderCache {
                         byLastUse.remove(folder) && byLastUse.add(folder) ? Optional.of(folder) : Optional.empty());
     }
 
-    /** Only the second list of a folder loads it, so that a client with ever new prefixes displaces nothing. */
+    /**
+     * Only the second list of a folder loads it, so that a client with ever new prefixes displaces nothing. Each list
+     * starts with a small query, so its further queries do not count.
+     */
     private boolean isWorthLoading(LeaderGroup leaders, LaneQuery query) {
-        if (!StoredKeys.areChecked(leaders)
-                || !leaders.skipped().isEmpty()
-                || !query.span().after().isEmpty()) {
+        if (!StoredKeys.areChecked(leaders) || !leaders.skipped().isEmpty() || !query.small()) {
             return false;
         } else if (candidates.size() >= MAX_CANDIDATES) {
             candidates.clear();
@@ -73,7 +74,7 @@ final class FolderCache {
         return loadAt != null && scheduler.nowMillis() >= loadAt;
     }
 
-    /** A folder may be too large only with its values. */
+    /** A folder that is too large with its values may fit without them. */
     private static int candidateOf(Bytes prefix, boolean withValues) {
         return 2 * prefix.hashCode() + (withValues ? 1 : 0);
     }
@@ -93,7 +94,7 @@ final class FolderCache {
         int valueBytes = query.includeValues() ? MAX_FOLDER_BYTES : 0;
         stored.read(leaders, KeySpan.of(prefix, Bytes.EMPTY), limitsOf(folder).pageSize(), valueBytes)
                 .onSuccess(page -> onLoaded(folder, page))
-                .onFailure(cause -> drop(folder))
+                .onFailure(cause -> evict(folder))
                 .onComplete(ended -> folder.endLoad());
         return folder;
     }
@@ -156,7 +157,7 @@ final class FolderCache {
         return byLastUse.iterator().next();
     }
 
-    /** Without the pause, lists of folders that do not fit would each pay for a load, and displace other folders. */
+    /** Without the pause, lists of folders that cannot stay would each pay for a load, and displace other folders. */
     private void evict(CachedFolder folder) {
         drop(folder);
         candidates.put(candidateOf(folder.prefix(), folder.hasValues()), scheduler.nowMillis() + RELOAD_PAUSE_MILLIS);

@@ -28,8 +28,8 @@ import java.util.function.Supplier;
 /**
  * Lists the keys of the partitions that a lane leads.
  *
- * <p>The keys come from the {@link FolderCache}, or else from the {@link StoredKeys}. Doubtful and expired keys are read
- * like a client's GET instead. The leadership is confirmed afterwards, so each item is linearizable, and so is the
+ * <p>The keys come from the {@link FolderCache}, or else from the {@link StoredKeys}. Doubtful and expired keys are
+ * read like a client's GET instead. The leadership is confirmed afterwards, so each item is linearizable, and so is the
  * absence of other keys.
  */
 public final class LaneKeyListing {
@@ -43,6 +43,8 @@ public final class LaneKeyListing {
 
     /** Each large folder takes one query. */
     private static final int MAX_QUERIES = 100;
+
+    private static final int MAX_QUERIES_IF_SMALL = 4;
 
     /** A query for folders reads this many keys for each entry that the previous query has found. */
     private static final int KEYS_PER_ENTRY = 4;
@@ -138,6 +140,10 @@ public final class LaneKeyListing {
         }
 
         Future<ListPage> list(KeySpan span, int limit, int queries) {
+            boolean isTooCostly = request.small() && folder.isEmpty() && queries > MAX_QUERIES_IF_SMALL;
+            if (isTooCostly || scheduler.nowMillis() > deadline) {
+                return Future.failedFuture("the scan has needed too many queries");
+            }
             Future<ListPage> query = query(span, limit);
             return query.compose(found -> {
                         NavigableSet<Bytes> changed = new TreeSet<>(span.order());
@@ -161,9 +167,6 @@ public final class LaneKeyListing {
         }
 
         private Future<ListPage> query(KeySpan span, int limit) {
-            if (scheduler.nowMillis() > deadline) {
-                return Future.failedFuture("the scan has taken too long");
-            }
             int maxBytes = request.small() ? KeyListing.SMALL_BYTES : MAX_BYTES;
             return folder.map(cached -> Future.succeededFuture(cached.page(span, limit, request.includeValues())))
                     .orElseGet(() -> stored.read(leaders, span, limit, request.includeValues() ? maxBytes : 0));

@@ -75,7 +75,7 @@ final class LeaderGroup {
         return skipped.isEmpty() && partitions.equals(requested) && isUnchanged();
     }
 
-    /** The ballots would not tell that. A leader learns of a leader in between only after it has a new ballot. */
+    /** Whether no other leader can have written (N11). An equal ballot would not prove that during a renewal. */
     boolean isUnchanged() {
         for (int i = 0; i < leaders.size(); i++) {
             if (leaders.get(i).observers().generation() != generations.get(i)) {

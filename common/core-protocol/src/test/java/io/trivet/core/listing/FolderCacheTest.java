@@ -24,14 +24,18 @@ class FolderCacheTest {
 
     private ListingCluster cluster = new ListingCluster(3, 1);
 
+    private static Query small(String prefix) {
+        return ListingCluster.query(prefix, false).asSmall();
+    }
+
     private int queriesOf(String prefix) {
-        cluster.list(prefix);
+        cluster.list(small(prefix));
         return cluster.queries;
     }
 
     private void cache(String prefix) {
-        cluster.list(prefix);
-        cluster.list(prefix);
+        cluster.list(small(prefix));
+        cluster.list(small(prefix));
     }
 
     @Test
@@ -39,6 +43,8 @@ class FolderCacheTest {
         cluster.put("f/a", "1");
 
         assertEquals(List.of(ONE_PAGE, 0), List.of(queriesOf("f/"), cluster.hits));
+        cluster.list("f/");
+        assertEquals(0, cluster.hits, "the large query of the same list");
         assertEquals(List.of(ONE_PAGE, 1), List.of(queriesOf("f/"), cluster.hits));
         assertEquals(List.of(0, 1), List.of(queriesOf("f/"), cluster.hits));
     }
@@ -50,7 +56,7 @@ class FolderCacheTest {
         cluster = new ListingCluster(3, 3);
         for (ListingCluster each : List.of(cluster, uncached)) {
             List.of("f", "f/a", "f/b", "f/c/1", "f/c/2", "f/d", "f0").forEach(key -> each.put(key, "old"));
-            IntStream.range(0, 2).forEach(times -> each.list("f/"));
+            IntStream.range(0, 2).forEach(times -> each.list(small("f/")));
             List.of("f/b", "f/e/1", "f1").forEach(key -> each.put(key, "new"));
             each.write("f/a", new Operation.Action.Delete());
         }
@@ -91,7 +97,7 @@ class FolderCacheTest {
     void aFolderWithoutValuesDoesNotServeAListWithValues() {
         cluster.put("f/a", "value");
         Query withoutValues = new Query(span("", "", false, "", ""), 9, false, 1 << 20, false, 5_000);
-        IntStream.range(0, 3).forEach(times -> cluster.list(withoutValues));
+        IntStream.range(0, 3).forEach(times -> cluster.list(withoutValues.asSmall()));
         assertEquals(0, cluster.queries);
 
         Page page = cluster.list("f/");
@@ -117,9 +123,12 @@ class FolderCacheTest {
         assertEquals(List.of(0, 0), List.of(queriesOf("a/"), queriesOf("c/")));
         assertEquals(ONE_PAGE, queriesOf("b/"), "a load evicts");
 
-        cluster.put("b/2", value);
-        assertEquals(0, queriesOf("b/"));
-        assertEquals(ONE_PAGE, queriesOf("c/"), "a write evicts");
+        assertEquals(
+                List.of(0, 0), List.of(queriesOf("a/"), queriesOf("c/")), "an evicted folder is not loaded at once");
+
+        cluster.put("c/2", value);
+        assertEquals(0, queriesOf("c/"));
+        assertEquals(ONE_PAGE, queriesOf("a/"), "a write evicts");
     }
 
     @ParameterizedTest
@@ -131,13 +140,23 @@ class FolderCacheTest {
         assertEquals(0, queriesOf("f/"));
 
         cluster.put("f/more", value);
+        assertEquals(ONE_PAGE, queriesOf("f/"));
+        cluster.scheduler.advance(10_000);
         assertEquals(2 * ONE_PAGE, queriesOf("f/"), "a load, and the page");
         assertEquals(ONE_PAGE, queriesOf("f/"));
         assertTrue(keys(cluster.list("f/")).contains("f/more"));
 
         cluster.write("f/0", new Operation.Action.Delete());
         cluster.scheduler.advance(10_000);
-        cluster.list("f/");
+        cluster.list(small("f/"));
         assertEquals(0, queriesOf("f/"));
+    }
+
+    @Test
+    void aSmallQueryGivesUpAfterAFewLargeSubfolders() {
+        IntStream.range(0, 200).forEach(i -> cluster.put("f/" + i / 20 + "/" + i, "v"));
+        Query subfolders = new Query(span("", "", false, "/", ""), 100, false, 1 << 20, false, 5_000);
+        assertEquals(Page.TOO_LARGE, cluster.list(subfolders.asSmall()));
+        assertEquals(10, cluster.list(subfolders).items().size());
     }
 }

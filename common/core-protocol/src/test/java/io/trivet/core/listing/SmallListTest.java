@@ -59,6 +59,7 @@ class SmallListTest {
 
         assertEquals(Page.TOO_LARGE, cluster.list(query.asSmall()), "from the database");
         assertEquals(10, cluster.list(query).items().size());
+        assertEquals(Page.TOO_LARGE, cluster.list(query.asSmall()), "from the load");
         assertEquals(Page.TOO_LARGE, cluster.list(query.asSmall()), "from the cache");
         assertEquals(0, cluster.queries);
     }

@@ -11,7 +11,7 @@ public interface TelemetrySource {
     /** Runs the readiness checks. A node that fails them cannot serve requests. */
     Report ready();
 
-    /** Checks the whole cluster within about two seconds. Callers share the result, and must not change it. */
+    /** Checks the whole cluster within about two seconds. Only a user who reads all keys sees the names of groups. */
     Future<JsonObject> diagnose(boolean readsAllKeys);
 
     /** Returns this node's settings without secrets, its metrics and its threads. */

@@ -1,5 +1,7 @@
 package io.trivet.http.endpoint;
 
+import io.trivet.api.impl.KeyHash;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.lock.LockCodec;
 import io.trivet.core.lock.LockState;
@@ -8,8 +10,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /** Computes the ETag of a snapshot. Nodes of all releases must agree on it, or their clients would see changes. */
 final class SnapshotTag {
@@ -38,8 +42,10 @@ final class SnapshotTag {
             return new long[] {item.etag().ballot().bits(), item.etag().step()};
         }
         return lock.get().holders().stream()
-                .mapToLong(LockState.Holder::fencingNumber)
-                .sorted()
+                .sorted(Comparator.comparingLong(LockState.Holder::fencingNumber))
+                .flatMapToLong(holder -> LongStream.of(
+                        holder.fencingNumber(),
+                        KeyHash.hash(Bytes.utf8(holder.owner()).array())))
                 .toArray();
     }
 

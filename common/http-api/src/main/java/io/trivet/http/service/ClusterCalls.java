@@ -337,11 +337,14 @@ public final class ClusterCalls {
                 turn -> caller.timeline()
                         .measure(
                                 "list",
-                                backend.listing().page(new Query(query.span(), keys, query.values(), bytes, true, turn.millisLeft())))
+                                backend.listing()
+                                        .page(new Query(
+                                                query.span(), keys, query.values(), bytes, true, turn.millisLeft())))
                         .andThen(done -> turn.recordWait(SEVERAL_LEADERS)));
         int smallBytes = Math.min(query.bytes(), WorkerStorageClient.MAX_PAGE_BYTES);
         return attempt.apply(KeyListing.SNAPSHOT_PAGE_KEYS, smallBytes)
-                .compose(page -> page.more() ? attempt.apply(query.limit(), query.bytes()) : Future.succeededFuture(page));
+                .compose(page ->
+                        page.more() ? attempt.apply(query.limit(), query.bytes()) : Future.succeededFuture(page));
     }
 
     private <T> Future<T> transfer(

@@ -210,7 +210,8 @@ public final class KeyValueService {
 
     public Future<ResultPage> list(Caller caller, KeySpan span, ListParameters page, int bytes, long timeoutMillis) {
         caller.requireList(span.prefix());
-        Query query = new Query(span.afterEntry(page.after()), page.limit(), page.values(), bytes, false, timeoutMillis);
+        Query query =
+                new Query(span.afterEntry(page.after()), page.limit(), page.values(), bytes, false, timeoutMillis);
         return calls.list(caller, query, ClusterCalls.pageBytes(page))
                 .map(ResultPage::of)
                 .recover(OutcomeMapper::mapUnavailable);

@@ -52,8 +52,7 @@ final class FolderMutants {
             Mutant.of(
                     "N13: a small snapshot ignores a change since its mark",
                     Scenario.WRITE_DURING_SMALL_SNAPSHOT,
-                    in("LaneKeyListing")
-                            .replace("answer.unchanged() ?", "mark(mark).succeeded() ?")),
+                    in("LaneKeyListing").replace("answer.unchanged() ?", "mark(mark).succeeded() ?")),
             Mutant.of(
                     "D8: a list has no witness",
                     Scenario.LIST_BY_DAMAGED_LEADER,
@@ -79,7 +78,8 @@ final class FolderMutants {
             Mutant.of(
                     "D8: a list waits for a frozen witness",
                     Scenario.LIST_WITH_FROZEN_WITNESS,
-                    in("ListWitnesses").remove("avoidedUntil.put(worker, env.scheduler().nowMillis() + AVOID_MILLIS);")),
+                    in("ListWitnesses")
+                            .remove("avoidedUntil.put(worker, env.scheduler().nowMillis() + AVOID_MILLIS);")),
             Mutant.of(
                     "D8: an unchecked folder enters the cache",
                     Scenario.LOAD_BEFORE_FINALIZATION,
@@ -87,7 +87,8 @@ final class FolderMutants {
             Mutant.of(
                     "a list asks one leader for keys outside a group",
                     in("ClusterKeyListing")
-                            .replace("query.span().prefix().array()", "(query.span().prefix() + \"/@g/\").getBytes()")));
+                            .replace(
+                                    "query.span().prefix().array()", "(query.span().prefix() + \"/@g/\").getBytes()")));
 
     /** Only runs with transactions check that the reads of a snapshot have one moment. */
     static final List<Mutant> ACROSS_KEYS = List.of(Mutant.of(

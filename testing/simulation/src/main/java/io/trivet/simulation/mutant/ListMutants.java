@@ -18,8 +18,7 @@ final class ListMutants {
             Mutant.of(
                     "a list trusts the keys that were dirty before its query",
                     Scenario.LATE_OWN_ROW,
-                    in("StoredKeys")
-                            .insertBefore("Future<ListPage> own =", "doubtful.clear();")),
+                    in("StoredKeys").insertBefore("Future<ListPage> own =", "doubtful.clear();")),
             Mutant.of(
                     "a list trusts the keys that became dirty during its query",
                     Scenario.EARLY_OWN_ROW,

@@ -91,7 +91,8 @@ public final class RunCounters {
     @Override
     public String toString() {
         return "operations " + operations + " (unknown " + unknown + ", failed " + failed + ", declined " + declined
-                + "), lists " + lists + " (failed " + failedLists + ", cached pages " + cachedPages + "), chosen " + chosen + ", elections " + elections + ", ballot renewals "
+                + "), lists " + lists + " (failed " + failedLists + ", cached pages " + cachedPages + "), chosen "
+                + chosen + ", elections " + elections + ", ballot renewals "
                 + ballotRenewals
                 + ", restamps "
                 + restamps + ", orphans overwritten " + orphansOverwritten + ", purges " + purges + ", verified "
@@ -109,9 +110,7 @@ public final class RunCounters {
                         : ", rounds " + rounds + ", conflicts " + conflicts + ", plans " + plans + ", session moves "
                                 + sessionMoves + ", writes at a home " + homeWrites)
                 + (upgrades == 0 ? "" : ", finalized upgrades " + upgrades + ", refused nodes " + misfits)
-                + (damagedRows == 0
-                        ? ""
-                        : ", damaged rows " + damagedRows + " (doubts " + doubts + ")")
+                + (damagedRows == 0 ? "" : ", damaged rows " + damagedRows + " (doubts " + doubts + ")")
                 + (backups == 0 ? "" : ", backups " + backups)
                 + (watchEvents == 0
                         ? ""

@@ -28,6 +28,8 @@ import java.util.stream.IntStream;
 /** The {@link Scenario}s for cached folders, for the witnesses of lists, and for small snapshots. A leads at first. */
 final class FolderScenarios {
     private static final KeySpan ALL_KEYS = KeySpan.of(Bytes.EMPTY, Bytes.EMPTY);
+    private static final LaneQuery SMALL_QUERY =
+            new LaneQuery(List.of(0), ALL_KEYS, 10, true, LaneQuery.NO_SNAPSHOT, true);
     private static final Operation.Action DELETE = new Operation.Action.Delete();
 
     private final ScriptedCluster cluster = new ScriptedCluster(RARE_MAINTENANCE);
@@ -52,7 +54,7 @@ final class FolderScenarios {
     Optional<String> writeDuringLoad(boolean deletes) {
         list();
         cluster.hold(message -> message.isResponse(ReplicaResponse.SpanPage.class));
-        ScriptedWorker.list(listing, LaneQuery.NO_SNAPSHOT);
+        ScriptedWorker.list(listing, SMALL_QUERY);
         cluster.run(5);
         if (deletes) {
             leader.execute(0, first, DELETE);
@@ -168,7 +170,8 @@ final class FolderScenarios {
         cluster.change(cluster.config().completeChange(), B, A);
         Future<LanePage> page = listing.list(ScriptedWorker.allKeys(LaneQuery.NO_SNAPSHOT));
         cluster.run(100);
-        return expect(false, page.succeeded() && page.result().unservedPartitions().isEmpty(), "A has listed");
+        return expect(
+                false, page.succeeded() && page.result().unservedPartitions().isEmpty(), "A has listed");
     }
 
     /** The preferred witness is frozen, and no detector has noticed that yet. */
@@ -218,7 +221,7 @@ final class FolderScenarios {
     }
 
     private Future<List<String>> list() {
-        Future<List<String>> list = ScriptedWorker.list(listing, LaneQuery.NO_SNAPSHOT);
+        Future<List<String>> list = ScriptedWorker.list(listing, SMALL_QUERY);
         cluster.run(100);
         return list;
     }

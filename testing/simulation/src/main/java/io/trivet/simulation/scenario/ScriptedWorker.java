@@ -223,7 +223,11 @@ final class ScriptedWorker {
     }
 
     static Future<List<String>> list(LaneKeyListing listing, long snapshotId) {
-        return listing.list(allKeys(snapshotId))
+        return list(listing, allKeys(snapshotId));
+    }
+
+    static Future<List<String>> list(LaneKeyListing listing, LaneQuery query) {
+        return listing.list(query)
                 .map(page -> page.items().stream()
                         .map(item -> item.value().orElseThrow().text())
                         .toList());

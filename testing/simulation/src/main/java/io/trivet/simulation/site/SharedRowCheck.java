@@ -116,8 +116,7 @@ final class SharedRowCheck {
             run.allSites().stream()
                     .filter(source ->
                             SiteRecords.linkKey(source.id(), site.id()).equals(key))
-                    .forEach(source ->
-                            onProgress(site, source, key, SiteCodec.decode(value(row), LinkCodec.PROGRESS)));
+                    .forEach(source -> onProgress(site, source, key, SiteCodec.decode(value(row), LinkCodec.PROGRESS)));
         } else if (row.stamp().isAbove(held(site, key).stamp)) {
             held(site, key).stamp = row.stamp();
             held(site, key).stored = Optional.of(row);

@@ -23,7 +23,9 @@ public final class DamageLog {
     /** Notes the repairs, given a test for whether a worker stores a good row of a key again. */
     public void onStored(int worker, int partition, BiPredicate<Bytes, RowStamp> isRepaired) {
         repaired.replaceAll((damage, already) -> already
-                || damage.worker == worker && damage.partition == partition && isRepaired.test(damage.key, damage.lost));
+                || damage.worker == worker
+                        && damage.partition == partition
+                        && isRepaired.test(damage.key, damage.lost));
     }
 
     public boolean isAllRepaired() {

@@ -59,10 +59,11 @@ public final class ReportCommand extends ClientCommand {
 
     /** The name of a group is part of its keys, and a report contains no keys. */
     private static JsonObject withoutGroups(JsonObject diagnosis) {
-        List<JsonObject> checks = StatusCommands.objects(diagnosis, "checks")
-                .filter(check -> !"groups".equals(check.getString("name")))
-                .toList();
-        return diagnosis.put("checks", new JsonArray(checks));
+        StatusCommands.objects(diagnosis, "checks")
+                .filter(check -> "groups".equals(check.getString("name")))
+                .forEach(check ->
+                        check.put("summary", "Run 'trivet doctor' for details.").put("findings", JsonArray.of()));
+        return diagnosis;
     }
 
     private Future<JsonObject> ask(String url) {
