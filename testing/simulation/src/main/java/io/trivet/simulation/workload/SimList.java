@@ -7,6 +7,7 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.listing.ClusterKeyListing;
+import io.trivet.core.listing.KeyListing;
 import io.trivet.core.listing.KeyListing.Page;
 import io.trivet.core.listing.KeyListing.Query;
 import io.trivet.core.listing.LanePage;
@@ -77,15 +78,12 @@ final class SimList implements ListingTransport {
         }
         RunProfile profile = cluster.profile();
         int timeoutMillis = profile.timeoutMillis(profile.hasFaults() ? TIMEOUT_MILLIS : REAL_TIMEOUT_MILLIS);
-        Query whole = new Query(span, random.between(1, 3 * keys), !random.oneIn(8), 1 << 20, snapshot, timeoutMillis);
-        Query query = random.oneIn(2) ? whole.asSmall() : whole;
-        cluster.trace().add(() -> "list at " + gateway + ": " + query);
+        Query query = new Query(span, random.between(1, 3 * keys), !random.oneIn(8), 1 << 20, snapshot, timeoutMillis);
+        boolean triesSmall = random.oneIn(2);
+        cluster.trace().add(() -> "list at " + gateway + ": " + query + (triesSmall ? ", small first" : ""));
 
         Promise<Page> page = Promise.promise();
-        time.deliver(() -> new ClusterKeyListing(this, time, new LeaderSearch(gateway.gateway()), random::nextLong)
-                .page(query)
-                .onSuccess(page::tryComplete)
-                .onFailure(page::tryFail));
+        time.deliver(() -> page(query, triesSmall, random).onComplete(page::tryComplete, page::tryFail));
         cluster.time().schedule(timeoutMillis + 1, () -> page.tryFail("the gateway does not answer"));
         return page.future().transform(result -> {
             cluster.trace().add(() -> "list at " + gateway + " ends: " + result);
@@ -101,6 +99,13 @@ final class SimList implements ListingTransport {
             reads.values().forEach(number -> cluster.history().finish(number, CallResult.FAILED, cluster.nowMicros()));
             return Future.succeededFuture();
         });
+    }
+
+    /** The HTTP server always starts with a small query. Here it would hide most of the other queries. */
+    private Future<Page> page(Query query, boolean triesSmall, SeededRandom random) {
+        KeyListing listing = new ClusterKeyListing(this, time, new LeaderSearch(gateway.gateway()), random::nextLong);
+        Future<Page> first = triesSmall ? listing.page(query.asSmall()) : Future.succeededFuture(Page.TOO_LARGE);
+        return first.compose(page -> page.equals(Page.TOO_LARGE) ? listing.page(query) : first);
     }
 
     /** Leaves only the keys beyond an incomplete page in {@link #reads}. */
