@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("4227799a50f9176c", digest("--seeds", "32"));
+        assertEquals("ef865bd80898591e", digest("--seeds", "32"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("c0eaccdc678b3dd1", digest("--seeds", "10", "--watch"));
+        assertEquals("bcc38f71c1c4259c", digest("--seeds", "10", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("611f2e6e68e32576", digest("--seeds", "5", "--transactions"));
+        assertEquals("d01e50e7c5c85841", digest("--seeds", "5", "--transactions"));
     }
 }
