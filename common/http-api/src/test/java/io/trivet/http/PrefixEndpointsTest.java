@@ -80,6 +80,6 @@ class PrefixEndpointsTest {
     @Test
     void aDeletionThatStopsHalfwayHasAnUnknownOutcome() {
         SERVER.workers.silentAbout = Optional.of(Bytes.utf8("a/1"));
-        SERVER.delete("/v1/kv?prefix=a/&timeout=200ms").problem(504, "outcome-unknown");
+        SERVER.delete("/v1/kv?prefix=a/&timeout=2s").problem(504, "outcome-unknown");
     }
 }
