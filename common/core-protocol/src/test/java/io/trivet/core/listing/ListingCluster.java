@@ -53,7 +53,7 @@ final class ListingCluster implements ListingTransport, WorkerClient {
     final ManualScheduler scheduler = new ManualScheduler();
     final ClusterMap map;
 
-    /** These three start anew with each list. */
+    /** These three start again with each list. */
     final List<Message> messages = new ArrayList<>();
 
     int queries;
