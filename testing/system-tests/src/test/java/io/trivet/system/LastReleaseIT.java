@@ -24,7 +24,7 @@ import io.trivet.system.upgrade.GroupedKeys;
 import io.trivet.system.upgrade.MixedLoad;
 import io.trivet.system.upgrade.NewFeatures;
 import io.trivet.system.upgrade.RollingUpgrade;
-import io.trivet.system.upgrade.StoredKeys;
+import io.trivet.system.upgrade.OldKeys;
 import io.trivet.system.upgrade.UnretriedCalls;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -61,7 +61,7 @@ class LastReleaseIT {
     private SiteUnderTest us;
     private LocalTestCluster cluster;
     private UnretriedCalls operator;
-    private StoredKeys stored;
+    private OldKeys stored;
     private GroupedKeys grouped;
     private NewFeatures features;
     private String heldLease;
@@ -144,7 +144,7 @@ class LastReleaseIT {
         cluster = eu.cluster();
         NodeUnderTest w1 = cluster.node("w1");
         operator = new UnretriedCalls(loop.vertx(), eu.access());
-        stored = new StoredKeys(eu.client());
+        stored = new OldKeys(eu.client());
         grouped = new GroupedKeys(eu, "orders/");
         progress.log("The keys are written.");
         heldLease =

@@ -121,7 +121,8 @@ final class ListWitnesses {
 
         private Future<ListPage> send(int worker, List<Leader> leaders) {
             List<ReplicaRequest.PartitionBallot> ballots = leaders.stream()
-                    .map(leader -> leader.leadership().proposer().partitionBallot())
+                    .map(Leader::leadership)
+                    .map(leading -> new ReplicaRequest.PartitionBallot(leading.partition(), leading.ballot()))
                     .toList();
             int share =
                     KeyHash.likelyShare(limit, leaders.size(), group.leaders().size());

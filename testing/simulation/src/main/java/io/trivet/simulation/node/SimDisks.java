@@ -9,15 +9,19 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.simulation.run.SeededRandom;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 
 /**
  * Loses, reverts and alters rows on all workers, including watermarks and the cluster map. It stays within the promise:
- * it damages a row only while all replicas have the key's latest write.
+ * it damages a row only while all replicas have the key's latest write, and no read can still hold an earlier
+ * damaged row of that key.
  */
 final class SimDisks {
 
@@ -29,6 +33,9 @@ final class SimDisks {
 
     /** An old page can bring back any row that its replica has stored, even an orphan. */
     private final Map<Place, List<Row>> earlierRows = new LinkedHashMap<>();
+
+    private final Set<Place> damaged = new HashSet<>();
+    private final Map<Place, Long> repairedAt = new HashMap<>();
 
     SimDisks(NodeCluster cluster) {
         this.cluster = cluster;
@@ -42,9 +49,11 @@ final class SimDisks {
         for (int i = 0; i < write.rows().size(); i++) {
             Row.Entry entry = write.rows().get(i);
             if (result.rows().get(i) == ReplicaStorage.RowStatus.STORED) {
-                earlierRows
-                        .computeIfAbsent(new Place(worker, write.partition(), entry.key()), first -> new ArrayList<>())
-                        .add(entry.row());
+                Place place = new Place(worker, write.partition(), entry.key());
+                earlierRows.computeIfAbsent(place, first -> new ArrayList<>()).add(entry.row());
+                if (damaged.remove(place)) {
+                    repairedAt.put(place, cluster.time().now());
+                }
                 noteRepairs(
                         worker,
                         write,
@@ -72,10 +81,21 @@ final class SimDisks {
             List<PartitionConfig> configs = place.partition == ClusterMap.MAP_PARTITION
                     ? List.of(cluster.map().mapVoters())
                     : cluster.invariants().liveConfigs(place.partition);
-            if (!configs.isEmpty() && configs.stream().allMatch(config -> isOnAllReplicas(place, config))) {
+            if (!configs.isEmpty()
+                    && configs.stream().allMatch(config -> isOnAllReplicas(place, config))
+                    && !wasJustRepairedElsewhere(place)) {
                 damage(place, random);
             }
         }
+    }
+
+    /** A slow read could otherwise meet the first damage before its repair, and the second damage afterwards. */
+    private boolean wasJustRepairedElsewhere(Place place) {
+        long readMillis = cluster.profile().settings().times().quorumTimeoutMillis();
+        repairedAt.values().removeIf(time -> time < cluster.time().now() - readMillis);
+        return repairedAt.keySet().stream()
+                .anyMatch(other ->
+                        other.worker != place.worker && other.partition == place.partition && other.key.equals(place.key));
     }
 
     /** A joining replica gets the rows of earlier epochs from its sync. */
@@ -117,6 +137,7 @@ final class SimDisks {
         }
         RowStamp latest = earlier.stream().map(Row::stamp).reduce(RowStamp.NONE, RowStamp::max);
         cluster.invariants().damage().add(place.worker, place.partition, place.key, latest);
+        damaged.add(place);
         cluster.counters().damagedRows++;
     }
 

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  * Keys that are written before the upgrade, and then only read. Half of the samples have an expiry, and one is large.
  * The filler keys are small, and only make the databases large. {@code -Dkeys=1000000} sets their number.
  */
-public final class StoredKeys {
+public final class OldKeys {
     private static final String SAMPLE_PREFIX = "stock/";
     private static final int SAMPLE_COUNT = 1_000;
     private static final int LARGE_BYTES = 900_000;
@@ -33,7 +33,7 @@ public final class StoredKeys {
 
     private final List<KeyValue> written;
 
-    public StoredKeys(TrivetClient client) {
+    public OldKeys(TrivetClient client) {
         write(client, SAMPLE_COUNT, (batch, i) -> {
             byte[] value = new byte[i == 0 ? LARGE_BYTES : i];
             new Random(i).nextBytes(value);
