@@ -47,8 +47,8 @@ COPY --from=build /build/installation/ ./
 COPY --from=build /build/own/ ./
 COPY --from=build /build/container/ ./
 ENV PATH=/trivet/bin:$PATH POSTGRES_HOME=/trivet/postgres
-# --dev creates the class archive, with which every node starts faster. With -version, Java then exits at once.
-RUN JAVA_OPTS=-version trivet server --dev && rm -rf /tmp/*
+# With a class archive, every node starts faster.
+RUN trivet server --optimize && rm -rf /tmp/*
 # A node writes only to /tmp and to its DATA_DIR, such as /data.
 USER 10001:10001
 EXPOSE 8000 5701

@@ -96,8 +96,9 @@ quietly() {
 }
 
 maven() {
+  # The first two options build two modules at a time, and download the poms in parallel.
   # shellcheck disable=SC2086
-  cd "$root" && exec ./mvnw -B -q -pl "$1" -am package -Dtests.skipQuick $2
+  cd "$root" && exec ./mvnw -T2 -Daether.dependencyCollector.impl=bf -B -q -pl "$1" -am package -Dtests.skipQuick $2
 }
 
 # Escapes a text for use in a regular expression.

@@ -36,6 +36,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "%nEnvironment variables such as TRIVET_NAME override the file's settings.",
             "Java gets the options in conf/jvm.options, and then those in JAVA_OPTS.",
+            "'trivet server --optimize' only creates the class archive that speeds up a start.",
             "%nExamples:",
             "  trivet server --dev",
             "  trivet server --config /etc/trivet/node.json",

@@ -95,7 +95,8 @@ record ServerInstallation(DirectoryCache cache, String classPath, PostgresBinari
         if (classPath.startsWith(cache.home().toString())) {
             String jvm = Integer.toHexString((System.getProperty("java.home") + Runtime.version()).hashCode());
             Path archive = cache.get("java-" + jvm, this::createClassArchive).resolve(ARCHIVE);
-            options.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Dtrivet.archive=" + archive));
+            String option = "-XX:SharedArchiveFile=" + archive;
+            options.addAll(List.of(option, "-Dtrivet.jvm.archive=" + option));
         }
         ProcessBuilder builder =
                 java(options, "io.trivet.local.TestKitServer", cache.home().toString());

@@ -37,10 +37,11 @@ public final class ClassArchiveVerticle extends VerticleBase {
     }
 
     private Future<?> warmUp() {
-        return vertx.executeBlocking(() -> PostgresServer.temporary().access())
-                .compose(access -> Future.all(
-                        deploy("io.trivet.controller.ControllerVerticle", cluster.controller()),
-                        deploy("io.trivet.worker.WorkerVerticle", cluster.worker(access))))
+        // The controller comes first, so that a machine without PostgreSQL still gets most of the archive.
+        return deploy("io.trivet.controller.ControllerVerticle", cluster.controller())
+                .compose(controller ->
+                        vertx.executeBlocking(() -> PostgresServer.temporary().access()))
+                .compose(access -> deploy("io.trivet.worker.WorkerVerticle", cluster.worker(access)))
                 .compose(deployed -> awaitReady(0, ATTEMPTS).compose(ready -> awaitReady(1, ATTEMPTS)))
                 .compose(ready -> accessKey(HttpMethod.PUT, 0))
                 .compose(put -> accessKey(HttpMethod.GET, 1))

@@ -1,6 +1,7 @@
 package io.trivet.benchmark.system;
 
 import io.trivet.benchmark.tools.Checkout;
+import io.trivet.benchmark.tools.ExternalTool;
 import io.trivet.benchmark.tools.RaftProcess;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.local.tools.UserError;
@@ -45,6 +46,8 @@ public final class ThreeNodeTrivet extends TrivetSystem {
     private void startNodes() {
         Path log = context.directory().resolve("trivet.log");
         try {
+            // Otherwise a node would create its class archive during the measurement.
+            ExternalTool.firstLine(List.of(Checkout.PROGRAM, "server", "--optimize"));
             for (int number = 1; number <= NODES; number++) {
                 LocalPorts.checkFree(port + number, name(number), "Choose another --port.", context.cancellation());
                 ProcessBuilder builder = new ProcessBuilder(Checkout.PROGRAM, "server", "--event-loops=" + EVENT_LOOPS)

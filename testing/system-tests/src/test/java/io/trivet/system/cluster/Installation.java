@@ -3,12 +3,12 @@ package io.trivet.system.cluster;
 import io.trivet.fixture.TestRun;
 import io.trivet.local.cluster.LocalCluster;
 import io.trivet.local.tools.HttpAccess;
+import io.trivet.postgres.FileTrees;
 import io.trivet.simulation.mutant.NextRelease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -58,12 +58,9 @@ public record Installation(Path directory) {
             }
         }
         NextRelease.patch(directory.resolve("lib"));
-        // An empty class archive keeps the launcher from making a new one, which takes longer than it saves here.
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path archive : files.filter(file -> file.endsWith("nodes.jsa")).toList()) {
-                Files.write(archive, new byte[0], StandardOpenOption.TRUNCATE_EXISTING);
-            }
-        }
+        // A file in place of the cache keeps the launcher from making a class archive, which is too slow here.
+        FileTrees.delete(directory.resolve("lib/cache"));
+        Files.createFile(directory.resolve("lib/cache"));
         return new Installation(directory);
     }
 

@@ -72,19 +72,11 @@ public record FaultServerProcess(ClusterDirectory clusterDirectory, ClusterSpec 
         }
     }
 
-    private List<String> commandLine() {
-        NodeCommandLine jvm = NodeCommandLine.ofThisProcess();
-        List<String> command = new ArrayList<>(List.of(jvm.java(), "-Dtrivet.faultServer=" + settingsFile()));
-        command.addAll(
-                List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xms16m", "-Xmx64m", "-XX:-UsePerfData"));
-        jvm.archive()
-                .ifPresent(file -> command.addAll(
-                        List.of("-XX:SharedArchiveFile=" + file, "-Xlog:cds*=off", "-Dtrivet.archive=" + file)));
-        Optional.ofNullable(System.getProperty(NodeCommandLine.OPTIONS_PROPERTY))
-                .ifPresent(file -> command.add("-D" + NodeCommandLine.OPTIONS_PROPERTY + "=" + file));
+    private List<String> commandLine() throws IOException {
+        List<String> command =
+                NodeCommandLine.ofThisProcess().startJvm("-Dtrivet.faultServer=" + settingsFile(), "-Xmx64m");
         command.add("-Dtrivet.command=" + CliSupport.programName());
-        command.addAll(
-                List.of("-cp", jvm.classPath(), MAIN_CLASS, settingsFile().toString()));
+        command.addAll(List.of(MAIN_CLASS, settingsFile().toString()));
         return command;
     }
 

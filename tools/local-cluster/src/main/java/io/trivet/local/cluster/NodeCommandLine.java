@@ -18,12 +18,16 @@ import java.util.stream.Collectors;
  * Builds the command line that starts a node as {@code trivet server} does. The test kit does not have that script.
  *
  * @param java the path of the Java executable
- * @param archive the class data sharing archive that {@code ClassArchiveVerticle} has produced
  */
-public record NodeCommandLine(
-        String java, String classPath, Optional<String> archive, String workerRole, String controllerRole) {
+public record NodeCommandLine(String java, String classPath, String workerRole, String controllerRole) {
     /** Names the file {@code conf/jvm.options}. Without it, the nodes get the original of that file. */
-    static final String OPTIONS_PROPERTY = "trivet.jvmOptions";
+    private static final String FILE_PROPERTY = "trivet.jvm.file";
+
+    /** Holds the JVM option for the class archive that {@code ClassArchiveVerticle} has produced. */
+    private static final String ARCHIVE_PROPERTY = "trivet.jvm.archive";
+
+    /** Holds further JVM options, separated by spaces. Only {@code trivet local} sets it, so benchmarks do not. */
+    private static final String TUNING_PROPERTY = "trivet.jvm.tuning";
 
     /** Five nodes and four PostgreSQL servers must fit on a small laptop. */
     private static final String HEAP = "-Xmx192m";
@@ -41,19 +45,12 @@ public record NodeCommandLine(
                 .map(entry -> Path.of(entry).toAbsolutePath().toString())
                 .collect(Collectors.joining(File.pathSeparator));
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Optional<String> archive = Optional.ofNullable(System.getProperty("trivet.archive"));
-        return new NodeCommandLine(java, classPath, archive, workerRole, controllerRole);
+        return new NodeCommandLine(java, classPath, workerRole, controllerRole);
     }
 
     List<String> forNode(NodeSpec node, Path settingsFile, JsonObject settings) throws IOException {
-        List<String> command = new ArrayList<>(List.of(java));
-        // This marker identifies the process. It comes first because the system may truncate long command lines.
-        command.add("-Dtrivet.node=" + settingsFile);
-        // The JVM ignores an incompatible archive. That only slows down the start, so hide the warning.
-        archive.ifPresent(file -> command.addAll(List.of("-XX:SharedArchiveFile=" + file, "-Xlog:cds*=off")));
-        command.add(HEAP);
-        command.addAll(jvmOptions());
-        command.addAll(List.of("-cp", classPath, NodeMain.class.getName()));
+        List<String> command = startJvm("-Dtrivet.node=" + settingsFile, HEAP);
+        command.add(NodeMain.class.getName());
         if (node.role() != NodeSpec.Role.BOTH) {
             command.add(node.isWorker() ? workerRole : controllerRole);
         }
@@ -61,8 +58,30 @@ public record NodeCommandLine(
         return command;
     }
 
-    private static List<String> jvmOptions() throws IOException {
-        String installed = System.getProperty(OPTIONS_PROPERTY);
+    /**
+     * Returns the command up to the main class. The new JVM starts its own children with the same options.
+     *
+     * @param marker identifies the process. It comes first because the system may truncate long command lines.
+     */
+    List<String> startJvm(String marker, String heap) throws IOException {
+        List<String> command = new ArrayList<>(List.of(java, marker, heap));
+        command.addAll(optionsInFile());
+        // The JVM ignores an incompatible archive. That only slows down the start, so hide the warning.
+        property(ARCHIVE_PROPERTY).ifPresent(option -> command.addAll(List.of(option, "-Xlog:cds*=off")));
+        property(TUNING_PROPERTY).ifPresent(options -> command.addAll(List.of(options.split(" "))));
+        for (String name : List.of(FILE_PROPERTY, ARCHIVE_PROPERTY, TUNING_PROPERTY)) {
+            property(name).ifPresent(value -> command.add("-D" + name + "=" + value));
+        }
+        command.addAll(List.of("-cp", classPath));
+        return command;
+    }
+
+    private static Optional<String> property(String name) {
+        return Optional.ofNullable(System.getProperty(name)).filter(value -> !value.isEmpty());
+    }
+
+    private static List<String> optionsInFile() throws IOException {
+        String installed = System.getProperty(FILE_PROPERTY);
         try (InputStream file = installed == null
                 ? NodeMain.class.getResourceAsStream("jvm.options")
                 : Files.newInputStream(Path.of(installed))) {
