@@ -46,7 +46,6 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     volatile boolean smallQueriesGiveUp;
     volatile WorkerSet holders = WorkerSet.of(0, 1, 2);
     volatile boolean ready = true;
-    volatile String readinessCheck = "map";
     volatile boolean listable = true;
     volatile boolean snapshotsHang;
     volatile Optional<RuntimeException> failure = Optional.empty();
@@ -136,7 +135,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     @Override
     public Report ready() {
         return new Report(List.of(
-                new Check(readinessCheck, ready ? Optional.empty() : Optional.of("No map has been seen yet."))));
+                new Check("map", ready ? Optional.empty() : Optional.of("No map has been seen yet."))));
     }
 
     @Override

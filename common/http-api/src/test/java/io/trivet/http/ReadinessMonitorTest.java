@@ -23,15 +23,6 @@ class ReadinessMonitorTest {
     private final ReadinessMonitor readiness = ReadinessMonitor.start(scheduler, node, hub);
 
     @Test
-    void aNodeThatIsWarmingUpKeepsItsClients() {
-        node.readinessCheck = ReadinessMonitor.WARM_UP_CHECK;
-        node.ready = false;
-        scheduler.advance(8_000);
-
-        assertEquals(Optional.empty(), readiness.refusal());
-    }
-
-    @Test
     void onlyALastingFailureEndsWatches() {
         List<WatchEvent> events = new ArrayList<>();
         hub.watch(new WatchFilter(Bytes.EMPTY, false), Optional.empty(), events::add);

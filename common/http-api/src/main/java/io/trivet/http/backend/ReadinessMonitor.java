@@ -9,9 +9,6 @@ import java.util.Optional;
  * learn of no changes, and a load balancer redirects only new connections.
  */
 public final class ReadinessMonitor {
-    /** A node that fails only this check is slow, but it serves all requests. So it keeps its clients. */
-    public static final String WARM_UP_CHECK = "warm-up";
-
     private static final long CHECK_INTERVAL_MILLIS = 250;
 
     /**
@@ -63,7 +60,6 @@ public final class ReadinessMonitor {
 
     private Optional<String> failedCheck() {
         return telemetry.ready().checks().stream()
-                .filter(check -> !check.name().equals(WARM_UP_CHECK))
                 .flatMap(check -> check.problem().stream())
                 .findFirst();
     }
