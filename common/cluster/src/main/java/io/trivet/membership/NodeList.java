@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Tracks the nodes of the cluster from their heartbeats, which reveal a failure seconds before Hazelcast does. One
@@ -82,6 +83,12 @@ public final class NodeList implements WorkerHealth {
         DiskLevel reported =
                 snapshot.worker(worker).map(node -> node.impairments().disk()).orElse(DiskLevel.OK);
         return reported == DiskLevel.OK || liveWorker(worker).isPresent() ? reported : DiskLevel.OK;
+    }
+
+    public WorkerSet exhaustedWorkers(ClusterMap map) {
+        IntStream workers = map.workers().stream().mapToInt(WorkerInfo::number);
+        return WorkerSet.of(
+                workers.filter(worker -> disk(worker) == DiskLevel.EXHAUSTED).toArray());
     }
 
     @Override

@@ -30,7 +30,9 @@ record ShutdownQuorumCheck(NodeList nodes) {
 
     /** Returns the reason why this worker must stay, if there is one. */
     Optional<String> objectionToLeaving(int self, ClusterMap map, WorkerSet others) {
-        return lossOfQuorum(self, map, others).or(() -> objectionDuringCatchUp(self, map, others));
+        return lossOfQuorum(self, map, others)
+                .or(() -> objectionForExhaustedDisk(self, map, others))
+                .or(() -> objectionDuringCatchUp(self, map, others));
     }
 
     /** If all other workers are leaving or have left, the whole cluster is shutting down and no worker waits. */
@@ -43,6 +45,14 @@ record ShutdownQuorumCheck(NodeList nodes) {
                 .count();
         boolean neededForMap = isNeeded(self, map.mapVoters(), others);
         return partitions == 0 && !neededForMap ? Optional.empty() : Optional.of(describe(partitions, neededForMap));
+    }
+
+    /** Exhausted workers never wait for each other. Otherwise none could restart with a larger disk. */
+    private Optional<String> objectionForExhaustedDisk(int self, ClusterMap map, WorkerSet others) {
+        WorkerSet exhausted = nodes.exhaustedWorkers(map);
+        return lossOfQuorum(self, map, exhausted.contains(self) ? others : others.minus(exhausted))
+                .map(loss -> "Without this worker, writes would need a worker whose disk is exhausted. This worker"
+                        + " keeps running. First make room on the exhausted disks, which 'trivet status' names.");
     }
 
     /** A quorum with a worker that is catching up serves keys, but no lists until it has caught up. */

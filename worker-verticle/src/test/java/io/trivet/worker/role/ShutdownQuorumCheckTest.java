@@ -3,15 +3,19 @@ package io.trivet.worker.role;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.DiskLevel;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
+import io.trivet.transport.message.Heartbeat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs as worker 1. Workers 0, 1 and 2 hold all six partitions and the cluster map. */
 final class ShutdownQuorumCheckTest {
@@ -66,6 +70,39 @@ final class ShutdownQuorumCheckTest {
         assertEquals(
                 "Without this worker 1 partition would not be served, and the cluster map could not be changed",
                 objection().orElseThrow().split(":")[0]);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # w0      | this worker | w2        | may leave
+            FULL      | FULL        | FULL      | true
+            OK        | OK          | EXHAUSTED | false
+            FULL      | FULL        | EXHAUSTED | false
+            EXHAUSTED | OK          | EXHAUSTED | false
+            OK        | EXHAUSTED   | OK        | true
+            OK        | EXHAUSTED   | EXHAUSTED | true
+            EXHAUSTED | EXHAUSTED   | EXHAUSTED | true
+            """)
+    void exhaustedWorkersLeaveFirst(DiskLevel first, DiskLevel own, DiskLevel last, boolean mayLeave) {
+        reportDisk(zero, 0, first);
+        reportDisk(here, 1, own);
+        reportDisk(two, 2, last);
+        assertEquals(
+                Optional.of("Without this worker, writes would need a worker whose disk is exhausted")
+                        .filter(text -> !mayLeave),
+                objection().map(text -> text.split("\\.")[0]));
+    }
+
+    @Test
+    void anExhaustedWorkerStaysIfAQuorumNeedsIt() {
+        reportDisk(zero, 0, DiskLevel.OK);
+        reportDisk(here, 1, DiskLevel.EXHAUSTED);
+        assertEquals(true, objection().isPresent());
+    }
+
+    private void reportDisk(InMemoryNode sender, int number, DiskLevel disk) {
+        Heartbeat heartbeat = MembershipSamples.worker(sender, number, 1, map.version(), Map.of());
+        here.nodeList().onHeartbeat(MembershipSamples.withStorage(heartbeat, Heartbeat.Status.HEALTHY, disk));
     }
 
     @Test
