@@ -30,7 +30,7 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $value }} partitions have fewer live replicas than configured.'
+          summary: '{{ $value }} partitions lack a replica, because a worker is missing or its disk is exhausted.'
           runbook: docs/how-to/monitor.md#trivetunderreplicated
 
       - alert: TrivetZoneHoldsMajority

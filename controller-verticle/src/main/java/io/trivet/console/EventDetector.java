@@ -119,12 +119,8 @@ final class EventDetector {
             add(Kind.RECOVERY, "", "Every partition is available again.");
         }
         if (earlier.underReplicated() == 0 && later.underReplicated() > 0) {
-            add(
-                    Kind.FAILURE,
-                    "",
-                    later.underReplicated() == 1
-                            ? "One partition is under-replicated and needs a new replica."
-                            : later.underReplicated() + " partitions are under-replicated and need new replicas.");
+            String verb = later.underReplicated() == 1 ? " is" : " are";
+            add(Kind.FAILURE, "", partitions(later.underReplicated()) + verb + " under-replicated.");
         } else if (earlier.underReplicated() > 0 && later.underReplicated() == 0) {
             add(Kind.RECOVERY, "", "Every partition has all its replicas again.");
         }

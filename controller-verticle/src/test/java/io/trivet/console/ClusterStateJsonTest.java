@@ -40,7 +40,7 @@ final class ClusterStateJsonTest {
 
         @Override
         public PartitionHealth partitionHealth(ClusterMap map) {
-            return new PartitionHealth(map, WorkerSet.empty());
+            return new PartitionHealth(map, WorkerSet.empty(), WorkerSet.empty());
         }
 
         @Override

@@ -128,7 +128,7 @@ final class EventLogTest {
 
         @Override
         public PartitionHealth partitionHealth(ClusterMap map) {
-            return new PartitionHealth(map, WorkerSet.empty());
+            return new PartitionHealth(map, WorkerSet.empty(), WorkerSet.empty());
         }
 
         @Override
@@ -364,9 +364,7 @@ final class EventLogTest {
         observe(new RebalanceProgress(1, 0, 1, 0), 1, 1, 2, 2);
         observe(1, 1, 2, 2);
         assertEquals(
-                List.of(
-                        "2 partitions are under-replicated and need new replicas.",
-                        "Every partition has all its replicas again."),
+                List.of("2 partitions are under-replicated.", "Every partition has all its replicas again."),
                 texts().subList(1, 3));
     }
 }

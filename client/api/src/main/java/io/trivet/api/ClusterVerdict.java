@@ -17,7 +17,7 @@ public record ClusterVerdict(String health, int underReplicated, List<Finding> f
     /**
      * Something that is wrong with a node, although that node may serve.
      *
-     * @param kind impairment, disk or damage
+     * @param kind impairment, disk, disk-exhausted or damage
      * @param needsOperator whether it makes requests fail or endangers data until somebody acts
      * @param summary follows the node's name, as in "is low on disk space"
      * @param detail the next step, or an empty text
@@ -95,7 +95,8 @@ public record ClusterVerdict(String health, int underReplicated, List<Finding> f
         node.find("disk", String.class).ifPresent(level -> {
             boolean isFull = !level.equals("low");
             String summary = isFull ? "reports that its disk is " + level : "is low on disk space";
-            findings.add(new Finding(name, "disk", isFull, summary, "Delete keys or enlarge the disk."));
+            String kind = level.equals("exhausted") ? "disk-exhausted" : "disk";
+            findings.add(new Finding(name, kind, isFull, summary, "Delete keys or enlarge the disk."));
         });
         node.find("damage", Map.class).map(Fields::new).ifPresent(damage -> {
             boolean remains = damage.count("unrepairable_rows") + damage.count("keys_in_doubt") > 0;

@@ -3150,7 +3150,7 @@ components:
                 required: [node, kind, needs_operator, summary, detail]
                 properties:
                   node: { type: string }
-                  kind: { type: string, description: '`impairment`, `disk` or `damage`' }
+                  kind: { type: string, description: '`impairment`, `disk`, `disk-exhausted` or `damage`' }
                   needs_operator: { type: boolean, description: Whether it makes requests fail or endangers data until somebody acts }
                   summary: { type: string, description: 'A text that follows the name of the node, such as "is low on disk space"' }
                   detail: { type: string, description: 'The next step, or an empty text' }

@@ -116,7 +116,7 @@ final class FakeAdminCluster implements ClusterInfo, AdminClient {
 
     @Override
     public PartitionHealth partitionHealth(ClusterMap current) {
-        return new PartitionHealth(current, WorkerSet.copyOf(down));
+        return new PartitionHealth(current, WorkerSet.copyOf(down), WorkerSet.empty());
     }
 
     @Override

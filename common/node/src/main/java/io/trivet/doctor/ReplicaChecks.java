@@ -37,7 +37,7 @@ record ReplicaChecks(Examination found) {
         }
         ClusterMap map = found.partitions().get().map();
         List<Finding> findings = new ArrayList<>();
-        PartitionHealth health = new PartitionHealth(map, unusableWorkers());
+        PartitionHealth health = withFailingWorkers(found.partitions().get());
         unavailable(health).ifPresent(findings::add);
         underReplicated(health).ifPresent(findings::add);
         tooFewWorkers(map).ifPresent(findings::add);
@@ -57,14 +57,13 @@ record ReplicaChecks(Examination found) {
     /** Whether all partitions and the cluster map are known to have a quorum. */
     boolean hasQuorum() {
         return found.partitions()
-                .filter(known -> unavailable(new PartitionHealth(known.map(), unusableWorkers()))
-                        .isEmpty())
+                .filter(known -> unavailable(withFailingWorkers(known)).isEmpty())
                 .isPresent();
     }
 
     /** Does not wait for {@code DOWN_AFTER}, so that this check agrees with the checks of nodes and databases. */
-    private WorkerSet unusableWorkers() {
-        return found.partitions().orElseThrow().down().union(failingWorkers());
+    private PartitionHealth withFailingWorkers(PartitionHealth known) {
+        return new PartitionHealth(known.map(), known.down().union(failingWorkers()), known.exhausted());
     }
 
     private WorkerSet failingWorkers() {
@@ -105,7 +104,7 @@ record ReplicaChecks(Examination found) {
                 "Replicas are missing for " + share(health.map(), partitions) + ".",
                 "These partitions still serve, but they tolerate fewer further failures.",
                 down.isEmpty()
-                        ? "Wait until the cluster has copied them. \"trivet status\" shows the progress."
+                        ? "If a disk is exhausted, make room on it. Wait until \"trivet status\" shows HEALTHY."
                         : "Bring back " + down + ". If enough other workers are left, the cluster rebuilds the replicas"
                                 + " after REPLACE_AFTER, or at once after \"trivet rebalance\"."));
     }
@@ -236,7 +235,7 @@ record ReplicaChecks(Examination found) {
     /** Returns the health of the partitions if all these workers fail. */
     private static PartitionHealth without(ClusterMap map, List<WorkerInfo> workers) {
         return new PartitionHealth(
-                map, WorkerSet.of(workers.stream().mapToInt(WorkerInfo::number).toArray()));
+                map, WorkerSet.of(workers.stream().mapToInt(WorkerInfo::number).toArray()), WorkerSet.empty());
     }
 
     private static String share(ClusterMap map, long partitions) {

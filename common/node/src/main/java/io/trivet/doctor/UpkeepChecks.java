@@ -129,7 +129,7 @@ record UpkeepChecks(Examination found) {
     }
 
     static boolean isAboutDisk(ClusterVerdict.Finding judged) {
-        return judged.kind().equals("disk");
+        return judged.kind().startsWith("disk");
     }
 
     private static Optional<ClusterVerdict.Finding> judgedDisk(NodeStatus node) {

@@ -101,7 +101,8 @@ final class ClusterStateView implements ClusterInfo {
         int[] down = availability.downWorkers(maps.newest().orElse(map)).stream()
                 .filter(worker -> !canVote(worker))
                 .toArray();
-        return new PartitionHealth(map, WorkerSet.of(down).union(unreachableIfCutOff(map)));
+        return new PartitionHealth(
+                map, WorkerSet.of(down).union(unreachableIfCutOff(map)), nodeList.exhaustedWorkers(map));
     }
 
     /**
@@ -137,7 +138,8 @@ final class ClusterStateView implements ClusterInfo {
 
     /** Takes no lock while the partition has a quorum, because a gateway asks for every operation. */
     boolean isUnavailable(ClusterMap map, int partition) {
-        return new PartitionHealth(map, availability.recentlyFailingWorkers()).isUnavailable(partition)
+        return new PartitionHealth(map, availability.recentlyFailingWorkers(), WorkerSet.empty())
+                        .isUnavailable(partition)
                 && partitionHealth(map).isUnavailable(partition);
     }
 

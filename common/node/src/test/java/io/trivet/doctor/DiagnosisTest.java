@@ -141,7 +141,8 @@ final class DiagnosisTest {
         Examination found = new Examination(
                 "w0",
                 all.stream().map(Node::status).toList(),
-                Optional.of(new PartitionHealth(hasUsers ? mapWithUsers() : map(), WorkerSet.empty()))
+                Optional.of(new PartitionHealth(
+                                hasUsers ? mapWithUsers() : map(), WorkerSet.empty(), WorkerSet.empty()))
                         .filter(any -> hasMap),
                 Optional.of("c1"),
                 facts,

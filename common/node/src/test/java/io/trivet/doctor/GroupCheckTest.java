@@ -37,7 +37,7 @@ final class GroupCheckTest {
         Examination found = new Examination(
                 "w0",
                 List.of(new NodeStatus(node, NodeStatus.Role.WORKER, NodeHealth.UP, 0, NodeStatus.Stats.UNKNOWN)),
-                Optional.of(new PartitionHealth(map, WorkerSet.empty())),
+                Optional.of(new PartitionHealth(map, WorkerSet.empty(), WorkerSet.empty())),
                 Optional.empty(),
                 Map.of(),
                 Optional.empty(),

@@ -7,15 +7,19 @@ import java.util.stream.IntStream;
  * class, so that they agree.
  *
  * @param down the workers whose replicas cannot vote
+ * @param exhausted the workers that vote, but have no room for new values
  */
-public record PartitionHealth(ClusterMap map, WorkerSet down) {
+public record PartitionHealth(ClusterMap map, WorkerSet down, WorkerSet exhausted) {
     public boolean isUnavailable(int partition) {
         return !down.isEmpty()
                 && Quorum.of(map.config(partition)).verdict(WorkerSet.empty(), down) == Quorum.Verdict.LOST;
     }
 
+    /** An exhausted replica counts only if all are exhausted, because only then does it get the values it missed. */
     public boolean isUnderReplicated(int partition) {
-        return map.config(partition).voters().minus(down).size() < map.replicationFactor();
+        WorkerSet live = map.config(partition).voters().minus(down);
+        WorkerSet complete = exhausted.containsAll(live) ? live : live.minus(exhausted);
+        return complete.size() < map.replicationFactor();
     }
 
     public IntStream unavailable() {

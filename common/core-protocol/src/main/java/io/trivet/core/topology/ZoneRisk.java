@@ -17,7 +17,10 @@ public final class ZoneRisk {
         SortedMap<String, Long> partitions = new TreeMap<>();
         if (zones.size() > 1 && map.replicationFactor() > 1) {
             zones.forEach((zone, workers) -> partitions.put(
-                    zone, new PartitionHealth(map, workers).unavailable().count()));
+                    zone,
+                    new PartitionHealth(map, workers, WorkerSet.empty())
+                            .unavailable()
+                            .count()));
         }
         partitions.values().removeIf(count -> count == 0);
         return partitions;

@@ -139,6 +139,7 @@ final class PlannerFixtures {
     }
 
     static RebalanceProgress progress(Planner planner, ClusterMap map, ClusterHealth health) {
-        return planner.progress(new PartitionHealth(map, health.down().union(health.lost())), health);
+        return planner.progress(
+                new PartitionHealth(map, health.down().union(health.lost()), WorkerSet.empty()), health);
     }
 }

@@ -19,7 +19,8 @@ export function problems(store) {
   const findings = (condition) => fromVerdict(verdict?.findings.filter(condition) ?? []);
   const lostQuorum = noQuorum(store);
   const failed = failedNodes(store);
-  const moves = underReplicated > 0 ? problem("warn", `Replicas are being rebuilt. ${AVAILABLE}`)
+  const exhausted = workers(store).some((worker) => worker.disk === "exhausted");
+  const moves = underReplicated > 0 ? problem("warn", `${exhausted ? "Some replicas miss new values" : "Replicas are being rebuilt"}. ${AVAILABLE}`)
     : verdict?.health === "degraded" ? problem("warn", `Some replicas do not serve yet. ${AVAILABLE}`)
     : moving + waiting > 0 && problem("info", `Partitions are moving. ${AVAILABLE}`);
   return [
@@ -44,13 +45,13 @@ function fromVerdict(findings) {
   return [...new Set(findings.map(({ summary }) => summary))].map((summary) => {
     const [first, ...others] = findings.filter((finding) => finding.summary === summary);
     const cause = [others.length > 0 && `The same holds for ${others.map(({ node }) => node).join(", ")}.`, first.detail,
-      first.kind === "disk" && "To see what fills it, press Measure under “Largest folders”."];
+      first.kind.startsWith("disk") && "To see what fills it, press Measure under “Largest folders”."];
     return problem(first.needs_operator ? "error" : "warn", `${first.node} ${summary}.`, cause.filter(Boolean).join(" "));
   });
 }
 
 function isFull(store, worker) {
-  return store.get("cluster").verdict?.findings.some((finding) => finding.node === worker.name && finding.kind === "disk" && finding.needs_operator);
+  return store.get("cluster").verdict?.findings.some((finding) => finding.node === worker.name && finding.kind.startsWith("disk") && finding.needs_operator);
 }
 
 /** A full disk is the cause only if it has stopped the worker's database. */

@@ -107,7 +107,9 @@ export function ring(store, root) {
 
   function drawCenter(all, up) {
     const replicas = store.get("cluster")?.replicas ?? 3;
-    const underReplicated = all.filter((partition) => partition.voters.filter((voter) => up.has(voter)).length < replicas).length;
+    const withFailedWorker = all.filter((partition) => partition.voters.filter((voter) => up.has(voter)).length < replicas).length;
+    // The server counts a failed worker later, but it also counts exhausted workers.
+    const underReplicated = Math.max(withFailedWorker, store.get("cluster")?.under_replicated ?? 0);
     const unavailable = unavailableCount(store);
     big.setAttribute("class", `center big ${unavailable > 0 ? "error" : ""}`);
     const [number, first, second] = unavailable > 0 ? [unavailable, "partitions", "cannot be served"]

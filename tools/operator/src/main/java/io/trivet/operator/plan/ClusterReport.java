@@ -88,6 +88,12 @@ public record ClusterReport(
         return workers.stream().filter(worker -> worker.name().equals(name)).toList();
     }
 
+    boolean isExhausted(WorkerPod pod) {
+        return verdict.findings().stream()
+                .anyMatch(
+                        found -> found.node().equals(pod.name()) && found.kind().equals("disk-exhausted"));
+    }
+
     boolean isReplaced(Worker worker) {
         return workersNamed(worker.name()).stream().anyMatch(other -> other.number() > worker.number());
     }

@@ -181,11 +181,13 @@ public final class StepPlanner {
         return new Step(Action.SHRINK, pod.ordinal(), "Removing", message);
     }
 
-    /** Restarts one worker, the highest first, and only if the others can do without it. */
+    /** Restarts one worker, and only if the others can do without it. An exhausted worker goes first. */
     private Optional<Step> restart(ClusterReport report, Predicate<WorkerPod> filter) {
         return pods.stream()
                 .filter(pod -> pod.ordinal() < count && pod.needsRestart() && filter.test(pod))
-                .max(Comparator.comparing(WorkerPod::claimDeleted).thenComparing(WorkerPod::ordinal))
+                .max(Comparator.comparing(report::isExhausted)
+                        .thenComparing(WorkerPod::claimDeleted)
+                        .thenComparing(WorkerPod::ordinal))
                 .map(pod -> objectionToRestart(pod, report)
                         .map(objection -> Step.waiting(
                                 objection.reason(), pod.name() + " is next to restart. " + objection.message()))
@@ -199,7 +201,7 @@ public final class StepPlanner {
 
     private Optional<Step> objectionToRestart(WorkerPod pod, ClusterReport report) {
         List<Worker> own = report.workersNamed(pod.name());
-        // A worker that is down explains the missing replicas itself, and only its restart can bring them back.
+        // A worker that is down or exhausted explains the missing replicas, and its restart may bring them back.
         boolean down = !pod.isReady() && pod.isOlderThan(SETTLE) && own.stream().noneMatch(Worker::healthy);
         return awaitCurrent(report)
                 .or(() -> report.outage().map(text -> Step.waiting("NoQuorum", text)))
@@ -212,7 +214,7 @@ public final class StepPlanner {
                                 report.isReplaced(other)
                                         ? "Waiting until " + other.name() + " is refilled."
                                         : "Waiting until " + other.name() + " is healthy.")))
-                .or(() -> down ? Optional.empty() : awaitReplicas(report))
+                .or(() -> down || pod.isReady() && report.isExhausted(pod) ? Optional.empty() : awaitReplicas(report))
                 // A disk that is about to be deleted may have the only good copy of another worker's damaged rows.
                 .or(() -> report.verdict().damagedWorkers().stream()
                         .filter(other -> pod.claimDeleted() && !other.equals(pod.name()))

@@ -65,6 +65,13 @@ final class StepPlannerTest {
             let the last restart settle         | 4 | 4 | p2=outdated p3=young                             | WAIT
             no restart beside a sick worker     | 4 | 4 | p2=outdated w0=down                              | WAIT
             no restart with missing replicas    | 4 | 4 | p2=outdated missing                              | WAIT
+            an exhausted worker restarts first  | 4 | 4 | p1=outdated p2=outdated exhausted=1 missing      | RESTART 1
+            even before a deleted claim         | 4 | 4 | p1=outdated p2=claim exhausted=1 missing         | RESTART 1
+            replace an exhausted disk           | 4 | 4 | p1=claim exhausted=1 missing                     | RESTART 1
+            no restart beside an exhausted one  | 4 | 4 | p2=outdated exhausted=1 missing                  | WAIT
+            exhausted workers restart in turn   | 4 | 4 | p0=outdated p1=outdated exhausted=01 missing     | RESTART 1
+            an unready pod is not asked to leave | 4 | 4 | p1=claim+NOT_READY exhausted=1 missing           | WAIT
+            not even exhausted beside a sick one| 4 | 4 | p1=outdated exhausted=1 w0=down missing          | WAIT
             no restart during moves             | 4 | 4 | p2=outdated moving                               | WAIT
             no restart without an answer        | 4 | 4 | p2=outdated silent                               | WAIT
             finalize after the trial            | 4 | 4 | upgraded                                         | FINALIZE
@@ -199,6 +206,10 @@ final class StepPlannerTest {
                         "status", worker.healthy() ? "UP" : "DOWN",
                         "replicas", worker.replicas(),
                         "map_voter", worker.mapVoter(),
+                        "disk",
+                                facts.getOrDefault("exhausted", "").contains("" + worker.number())
+                                        ? "exhausted"
+                                        : "low",
                         "damage",
                                 Map.of(
                                         "unrepairable_rows",
