@@ -121,8 +121,7 @@ public final class ClusterNode {
         return gateway;
     }
 
-    /** The caller must give the gateway its maps. */
-    public Gateway createGateway(NodeLoop loop, RpcEndpoint own) {
+    private Gateway createGateway(NodeLoop loop, RpcEndpoint own) {
         // Idempotency keys must be unique but not secret, so a fast generator is enough.
         SplittableRandom random = new SplittableRandom(loop.random().nextLong());
         return new Gateway(

@@ -28,7 +28,9 @@ public record LocalCliDriver(List<String> program, Path data) {
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
     private static final String BUSY = "Another command is running";
-    private static final HostShell SHELL = new HostShell(Map.of(), TIMEOUT);
+
+    /** The tests prove the behaviour of production nodes, so they leave out the JVM options for development. */
+    private static final HostShell SHELL = new HostShell(Map.of("LOCAL_JAVA_OPTS", ""), TIMEOUT);
 
     public LocalCliDriver {
         program = List.copyOf(program);

@@ -26,7 +26,7 @@ public record NodeCommandLine(String java, String classPath, String workerRole, 
     /** Holds the JVM option for the class archive that {@code ClassArchiveVerticle} has produced. */
     private static final String ARCHIVE_PROPERTY = "trivet.jvm.archive";
 
-    /** Holds further JVM options, separated by spaces. Only {@code trivet local} sets it, so benchmarks do not. */
+    /** Holds further JVM options, separated by spaces. */
     private static final String TUNING_PROPERTY = "trivet.jvm.tuning";
 
     /** Five nodes and four PostgreSQL servers must fit on a small laptop. */
@@ -68,7 +68,7 @@ public record NodeCommandLine(String java, String classPath, String workerRole, 
         command.addAll(optionsInFile());
         // The JVM ignores an incompatible archive. That only slows down the start, so hide the warning.
         property(ARCHIVE_PROPERTY).ifPresent(option -> command.addAll(List.of(option, "-Xlog:cds*=off")));
-        property(TUNING_PROPERTY).ifPresent(options -> command.addAll(List.of(options.split(" "))));
+        property(TUNING_PROPERTY).ifPresent(options -> command.addAll(List.of(options.split("\\s+"))));
         for (String name : List.of(FILE_PROPERTY, ARCHIVE_PROPERTY, TUNING_PROPERTY)) {
             property(name).ifPresent(value -> command.add("-D" + name + "=" + value));
         }
@@ -77,7 +77,7 @@ public record NodeCommandLine(String java, String classPath, String workerRole, 
     }
 
     private static Optional<String> property(String name) {
-        return Optional.ofNullable(System.getProperty(name)).filter(value -> !value.isEmpty());
+        return Optional.ofNullable(System.getProperty(name)).map(String::strip).filter(value -> !value.isEmpty());
     }
 
     private static List<String> optionsInFile() throws IOException {
