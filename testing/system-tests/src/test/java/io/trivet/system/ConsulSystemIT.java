@@ -62,8 +62,6 @@ class ConsulSystemIT {
     void start() throws IOException {
         fixture = new ClusterFixture(0, 3, Path.of("target", "consul-logs"));
         cluster = fixture.cluster();
-
-        LoopbackCut.prepare(cluster);
         cluster.start(TlsMode.OFF, "--consul");
     }
 

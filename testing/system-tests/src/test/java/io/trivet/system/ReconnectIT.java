@@ -46,7 +46,6 @@ class ReconnectIT {
             fixture = opened;
             cluster = fixture.cluster();
             calls = new UnretriedCalls(fixture.loop().vertx(), HttpAccess.PLAIN);
-            LoopbackCut.prepare(cluster);
             fixture.run(this::runCases);
         }
     }

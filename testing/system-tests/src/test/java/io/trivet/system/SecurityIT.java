@@ -67,7 +67,6 @@ class SecurityIT {
         data = fixture.cluster().data();
         nodes = SecuredNode.allOf(fixture.cluster());
         JsonObject settings = JsonObject.of("AUDIT_FILE", SecuredNode.AUDIT_FILE, "REQUEST_TIMEOUT", "30s");
-        nodes.forEach(each -> settings.put(each.node().name(), JsonObject.of("BUS_PORT", each.busPort())));
         LocalCliDriver.addSettings(data, settings);
     }
 

@@ -59,6 +59,7 @@ public record SingleWorkerCluster(List<Integer> ports) {
                 .put("NAME", name)
                 .put("HTTP_PORT", httpPort(number))
                 .put("CLUSTER_PORT", clusterPort(number))
+                .put("BUS_PORT", 0)
                 .put(
                         "SEED_NODES",
                         new JsonArray()

@@ -19,10 +19,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
-import java.util.Iterator;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import javax.net.ssl.SSLSocket;
 
 /** The ports and files of a node of {@code deploy/local --secure}, seen from outside its process. */
@@ -30,17 +28,13 @@ public record SecuredNode(NodeUnderTest node, int busPort, Path data) {
     public static final String AUDIT_FILE = "audit.log";
 
     private static final int CLUSTER_PORT_OFFSET = 10_000;
+    private static final int BUS_PORT_OFFSET = 15_000;
     private static final int TIMEOUT_MILLIS = (int) UnretriedLoad.TIMEOUT.toMillis();
     private static final Pattern SESSION = Pattern.compile("HazelcastMember .* session=(\\S+)");
 
-    /** Chooses an event bus port for each node, above the cluster ports. */
     public static List<SecuredNode> allOf(LocalTestCluster cluster) {
-        List<NodeUnderTest> nodes = cluster.nodes();
-        int first = nodes.get(nodes.size() - 1).port() + CLUSTER_PORT_OFFSET + 1;
-        Iterator<Integer> free =
-                IntStream.range(first, first + 100).filter(LocalPorts::isFree).iterator();
-        return nodes.stream()
-                .map(node -> new SecuredNode(node, free.next(), cluster.data()))
+        return cluster.nodes().stream()
+                .map(node -> new SecuredNode(node, node.port() + BUS_PORT_OFFSET, cluster.data()))
                 .toList();
     }
 

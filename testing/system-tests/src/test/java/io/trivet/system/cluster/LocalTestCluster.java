@@ -57,7 +57,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
     private static final int MIN_BASE_PORT = 9_000;
 
     private static final int MAX_BASE_PORT = 12_500;
-    private static final List<Integer> PORT_OFFSETS = List.of(0, 500, 10_000, 10_500, 20_000);
+    private static final List<Integer> PORT_OFFSETS = List.of(0, 500, 10_000, 15_000, 20_000);
     private static final int PORT_ATTEMPTS = 50;
 
     private final LocalCliDriver local;
@@ -120,7 +120,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
         JsonObject settings = new JsonObject();
         for (NodeUnderTest node : new LocalWorkers(port, MAX_SOAK_WORKERS).all()) {
             Path dataDir = cluster.data.resolve(ClusterUnderTest.databaseOf(node.name()));
-            settings.put(node.name(), LoopbackCut.settings(node).put("DATA_DIR", dataDir.toString()));
+            settings.put(node.name(), JsonObject.of("DATA_DIR", dataDir.toString()));
         }
         LocalCliDriver.addSettings(cluster.data, settings);
         return cluster;

@@ -1,6 +1,5 @@
 package io.trivet.system.cluster;
 
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -13,24 +12,13 @@ import java.util.Map;
  */
 public final class LoopbackCut {
     private static final int CLUSTER_PORT_OFFSET = 10_000;
-    private static final int BUS_PORT_OFFSET = 10_500;
+    private static final int BUS_PORT_OFFSET = 15_000;
     private static final HostShell SHELL = new HostShell(Map.of(), Duration.ofSeconds(20));
 
     private LoopbackCut() {}
 
     public static boolean isAvailable() {
         return SHELL.tryRun(List.of("sh", "-c", "iptables -w -n -L INPUT")).code() == 0;
-    }
-
-    /** Gives each node a known port for its messages. Call this before the cluster starts. */
-    public static void prepare(LocalTestCluster cluster) {
-        JsonObject settings = new JsonObject();
-        cluster.nodes().forEach(node -> settings.put(node.name(), settings(node)));
-        LocalCliDriver.addSettings(cluster.data(), settings);
-    }
-
-    static JsonObject settings(NodeUnderTest node) {
-        return JsonObject.of("BUS_PORT", node.port() + BUS_PORT_OFFSET);
     }
 
     public static void during(NodeUnderTest node, Runnable steps) {

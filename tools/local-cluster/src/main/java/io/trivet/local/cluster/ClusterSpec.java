@@ -108,6 +108,7 @@ public record ClusterSpec(Workers workers, int replicas, int controllers, int po
                 .put("NAME", node.name())
                 .put("HTTP_PORT", node.httpPort())
                 .put("CLUSTER_PORT", node.clusterPort())
+                .put("BUS_PORT", node.busPort())
                 .put("SEED_NODES", seedNodes)
                 // A user who kills or stops a local worker wants to see the cluster react immediately.
                 .put("REPLACE_AFTER", "0s")

@@ -16,9 +16,12 @@ public record NodeSpec(Role role, int number, int httpPort, boolean https, boole
         BOTH
     }
 
-    // With the default HTTP ports, both offsets stay below the operating system's ephemeral port range.
+    // With the default HTTP ports, these offsets stay below the operating system's ephemeral port range.
     private static final int CLUSTER_PORT_OFFSET = 10_000;
     static final int POSTGRES_PORT_OFFSET = 20_000;
+
+    /** The default of {@code BUS_PORT} would be a cluster port of the next controller or site. */
+    private static final int BUS_PORT_OFFSET = 15_000;
 
     /** Gives the first node Consul's usual port, and leaves room for five controllers or sites below it. */
     static final int CONSUL_PORT_OFFSET = 500;
@@ -47,6 +50,10 @@ public record NodeSpec(Role role, int number, int httpPort, boolean https, boole
         return httpPort + CLUSTER_PORT_OFFSET;
     }
 
+    int busPort() {
+        return httpPort + BUS_PORT_OFFSET;
+    }
+
     public int postgresPort() {
         return httpPort + POSTGRES_PORT_OFFSET;
     }
@@ -56,7 +63,7 @@ public record NodeSpec(Role role, int number, int httpPort, boolean https, boole
     }
 
     public List<Integer> ports() {
-        List<Integer> ports = new ArrayList<>(List.of(httpPort, clusterPort()));
+        List<Integer> ports = new ArrayList<>(List.of(httpPort, clusterPort(), busPort()));
         if (isWorker()) {
             ports.add(postgresPort());
         }
