@@ -45,7 +45,7 @@ final class ServerSettingsTest {
                         "127.0.0.1",
                         5701,
                         List.of(new HostPort("127.0.0.1", 5701)),
-                        0,
+                        Optional.empty(),
                         Duration.ofSeconds(5),
                         ClusterTlsSettings.DEFAULT),
                 settings.cluster());

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Remembers where the event bus of each session listens, also after Hazelcast has evicted that session. Use it only on
@@ -25,6 +26,7 @@ final class AddressBook {
 
     private final LongSupplier clock;
     private final Map<String, Entry> bySession = new HashMap<>();
+    private final Map<String, HostPort> seeds = new HashMap<>();
     private Runnable onChange = () -> {};
     private volatile long splitMillis;
 
@@ -54,6 +56,15 @@ final class AddressBook {
             bySession.putIfAbsent(session, new Entry(bus));
         }
         Optional.ofNullable(bySession.get(session)).ifPresent(this::markPresent);
+    }
+
+    /** These ports get only greetings. Their sessions are unknown, so each address stands in for a session id. */
+    void setSeeds(List<HostPort> buses) {
+        if (!Set.copyOf(buses).equals(Set.copyOf(seeds.values()))) {
+            seeds.clear();
+            buses.forEach(bus -> seeds.put(bus.toString(), bus));
+            onChange.run();
+        }
     }
 
     /** Hazelcast introduces new nodes. A greeting alone does so only if both nodes have the same cluster id. */
@@ -105,7 +116,9 @@ final class AddressBook {
     }
 
     Optional<HostPort> busOf(String session) {
-        return Optional.ofNullable(bySession.get(session)).map(entry -> entry.bus);
+        return Optional.ofNullable(bySession.get(session))
+                .map(entry -> entry.bus)
+                .or(() -> Optional.ofNullable(seeds.get(session)));
     }
 
     List<String> presentSessions() {
@@ -117,7 +130,8 @@ final class AddressBook {
     /** An endpoint's address names its session, and every node receives all topics. So this needs no network. */
     List<String> receiversOf(String address) {
         if (address.equals(EventBusAddresses.GREETINGS)) {
-            return List.copyOf(bySession.keySet());
+            return Stream.concat(bySession.keySet().stream(), seeds.keySet().stream())
+                    .toList();
         }
         return EventBusAddresses.sessionOf(address)
                 .map(session -> bySession.containsKey(session) ? List.of(session) : List.<String>of())

@@ -20,6 +20,7 @@ import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.spi.cluster.ClusterManager;
 import java.net.ConnectException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +35,7 @@ final class ClusterBus {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterBus.class);
 
     private static final long GREETING_MILLIS = 500;
+    private static final long SEED_LOOKUP_MILLIS = 2_000;
     private static final long START_SECONDS = 30;
 
     /** For the blocking calls of the cluster manager. */
@@ -53,7 +55,7 @@ final class ClusterBus {
     }
 
     /** Opens {@code BUS_PORT}. This blocks, and must not run on a thread of Vert.x. */
-    void open(Vertx local, ClusterNetwork.Listener opener, AdvertisedAddress address, Optional<TlsPort> tls)
+    void open(Vertx local, ClusterNetwork.Listener opener, HostPort address, Optional<TlsPort> tls)
             throws JoinFailedException {
         listener = opener;
         try {
@@ -65,12 +67,11 @@ final class ClusterBus {
                     .compose(vertx -> vertx.deployVerticle(this::listen))
                     .await(START_SECONDS, TimeUnit.SECONDS);
         } catch (Exception e) {
-            throw JoinFailedException.causedBy(
-                    e, "BUS_PORT " + environment.settings().busPort());
+            throw JoinFailedException.causedBy(e, "BUS_PORT " + address.port());
         }
     }
 
-    private VertxOptions options(AdvertisedAddress address) {
+    private VertxOptions options(HostPort address) {
         VertxOptions options = new VertxOptions()
                 .setWorkerPoolSize(BLOCKING_THREADS)
                 .setInternalBlockingPoolSize(BLOCKING_THREADS)
@@ -79,9 +80,9 @@ final class ClusterBus {
                         .setClassPathResolvingEnabled(false)
                         .setFileCachingEnabled(false));
         options.getEventBusOptions()
-                .setHost(address.text())
-                .setPort(environment.settings().busPort())
-                .setClusterPublicHost(address.text())
+                .setHost(address.host())
+                .setPort(address.port())
+                .setClusterPublicHost(address.host())
                 .setClusterPingInterval(2_000)
                 .setClusterPingReplyInterval(2_000)
                 .setConnectTimeout(2_000);
@@ -154,6 +155,7 @@ final class ClusterBus {
                 .forEach((topic, inboxes) ->
                         bus.consumer(topic, message -> inboxes.forEach(inbox -> deliver(inbox, message))));
         own.owner().setPeriodic(GREETING_MILLIS, timer -> greet());
+        findSeeds(own);
         return bus.consumer(EventBusAddresses.GREETINGS, this::onGreeting).completion();
     }
 
@@ -167,9 +169,28 @@ final class ClusterBus {
 
     // ---------------------------------------------------------------- learning routes
 
-    /** Completes when Hazelcast has started, or earlier if a node of this cluster remembers this port. */
+    /** Completes when Hazelcast has started, or earlier if a node of this cluster greets this node. */
     Future<Void> introduced() {
         return introduced.future();
+    }
+
+    /** Only its oldest member can admit a node to Hazelcast. Until then, a node with a map also greets the seeds. */
+    private void findSeeds(Context own) {
+        boolean isNeeded = listed.size() <= 1 && listener.clusterId().isPresent();
+        own.executeBlocking(() -> isNeeded ? seedBuses() : List.<HostPort>of(), false)
+                .onSuccess(book::setSeeds)
+                .onSuccess(found -> own.owner().setTimer(SEED_LOOKUP_MILLIS, timer -> findSeeds(own)));
+    }
+
+    /** This blocks for DNS lookups. Hazelcast's own lookups report a name that cannot be resolved. */
+    private List<HostPort> seedBuses() {
+        ClusterSettings settings = environment.settings();
+        return settings.seedNodes().stream()
+                .flatMap(NodeDiscovery::addressesOf)
+                .filter(seed -> !seed.equals(new HostPort(address().host(), settings.port())))
+                .flatMap(seed ->
+                        settings.expectedBusPort(seed.port()).map(port -> new HostPort(seed.host(), port)).stream())
+                .toList();
     }
 
     private void greet() {
@@ -182,8 +203,14 @@ final class ClusterBus {
     private void onGreeting(Message<Object> message) {
         try {
             BusGreeting greeting = BusGreeting.decode(message.body() instanceof Buffer body ? body : Buffer.buffer());
+            boolean wasKnown = book.busOf(greeting.session()).isPresent();
             if (!greeting.session().equals(environment.session()) && book.admit(greeting, listener.clusterId())) {
                 onIntroduced();
+            }
+            if (!wasKnown && book.busOf(greeting.session()).isPresent()) {
+                // The sender may know only the seed nodes. The other nodes greet it once they have its address.
+                publish(EventBusAddresses.GREETINGS, greeting.encode());
+                greet();
             }
         } catch (IllegalArgumentException malformed) {
             environment.counters().dropped().increment();

@@ -7,6 +7,7 @@ import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingType;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The settings with which a node finds other nodes and is found by them. */
 public record ClusterSettings(
@@ -14,10 +15,12 @@ public record ClusterSettings(
         String host,
         int port,
         List<HostPort> seedNodes,
-        int busPort,
+        Optional<Integer> busPort,
         Duration evictAfter,
         ClusterTlsSettings tls) {
     private static final int NO_PORT = -1;
+    private static final int MAX_PORT = 65_535;
+    private static final int BUS_PORT_OFFSET = 100;
 
     private static final SettingType<Duration> EVICTION = SettingType.DURATION.where(
             time -> time.toSeconds() >= 5 && time.toSeconds() <= 60 && time.toMillisPart() == 0,
@@ -43,11 +46,11 @@ public record ClusterSettings(
             "127.0.0.1:5701",
             "The nodes to contact first, each with its `CLUSTER_PORT`. List all controllers and a"
                     + " few workers. A host name stands for all its addresses.");
-    private static final Setting<Integer> BUS_PORT = Setting.of(
+    private static final Setting<Optional<Integer>> BUS_PORT = Setting.optional(
             "BUS_PORT",
             SettingType.PORT_OR_ANY,
-            "0",
-            "The port for messages between nodes (the event bus). Set it if a firewall needs a fixed port.");
+            "The port for messages between nodes (the event bus). The default is `CLUSTER_PORT` plus 100, or any free"
+                    + " port if that one is taken. Keep the same distance from `CLUSTER_PORT` on all nodes.");
     private static final Setting<Duration> EVICT_AFTER = Setting.of(
             "EVICT_AFTER",
             EVICTION,
@@ -61,7 +64,7 @@ public record ClusterSettings(
             "CLUSTER_HOST cannot be a wildcard address. Use an address that other nodes can reach.");
     private static final SettingGroup.Rule PORTS_DIFFER = new SettingGroup.Rule(
             List.of(CLUSTER_PORT, BUS_PORT),
-            settings -> !settings.get(CLUSTER_PORT).equals(settings.get(BUS_PORT)),
+            settings -> !settings.get(BUS_PORT).equals(Optional.of(settings.get(CLUSTER_PORT))),
             "CLUSTER_PORT and BUS_PORT are the same. Use two different ports.");
 
     public static final SettingGroup GROUP = new SettingGroup(
@@ -85,6 +88,14 @@ public record ClusterSettings(
     /** Whether this node opens no cluster ports, and contacts no other node. */
     public boolean isAlone() {
         return port == NO_PORT;
+    }
+
+    /** Returns the bus port of a node with this cluster port, if its two ports are as far apart as this node's. */
+    Optional<Integer> expectedBusPort(int clusterPort) {
+        int expected = clusterPort + busPort.map(own -> own - port).orElse(BUS_PORT_OFFSET);
+        boolean isUsable =
+                expected > 0 && expected <= MAX_PORT && seedNodes.stream().noneMatch(seed -> seed.port() == expected);
+        return isUsable && !busPort.equals(Optional.of(0)) ? Optional.of(expected) : Optional.empty();
     }
 
     public static ClusterSettings read(Configuration configuration) {

@@ -79,15 +79,21 @@ public final class NodeDiscovery extends TcpIpConfig {
     }
 
     private Stream<HostPort> resolve(HostPort name) {
-        try {
-            InetAddress[] found = InetAddress.getAllByName(name.host());
+        List<HostPort> found = addressesOf(name).toList();
+        if (!found.isEmpty()) {
             unresolvedHosts.remove(name.host());
-            return Arrays.stream(found).map(address -> new HostPort(formatIp(address), name.port()));
-        } catch (UnknownHostException e) {
+        } else if (unresolvedHosts.add(name.host())) {
             // The node may not exist yet, or DNS may be down. Both are temporary, so warn only once.
-            if (unresolvedHosts.add(name.host())) {
-                LOG.warn("Cannot resolve '{}' from SEED_NODES. The lookup will be retried.", name.host());
-            }
+            LOG.warn("Cannot resolve '{}' from SEED_NODES. The lookup will be retried.", name.host());
+        }
+        return found.stream();
+    }
+
+    static Stream<HostPort> addressesOf(HostPort name) {
+        try {
+            return Arrays.stream(InetAddress.getAllByName(name.host()))
+                    .map(address -> new HostPort(formatIp(address), name.port()));
+        } catch (UnknownHostException e) {
             return Stream.empty();
         }
     }

@@ -57,6 +57,18 @@ final class AddressBookTest {
     }
 
     @Test
+    void aSeedGetsOnlyGreetings() {
+        book.setSeeds(List.of(BUS));
+        List<String> greeted = book.receiversOf(EventBusAddresses.GREETINGS);
+        assertEquals(
+                List.of(Optional.of(BUS)), greeted.stream().map(book::busOf).toList());
+        assertEquals(List.of(), book.receiversOf(EventBusAddresses.MAPS));
+
+        book.setSeeds(List.of());
+        assertEquals(List.of(), book.receiversOf(EventBusAddresses.GREETINGS));
+    }
+
+    @Test
     void isBounded() {
         IntStream.rangeClosed(0, AddressBook.MAX_SESSIONS).forEach(i -> book.add("s" + i, BUS));
 

@@ -95,19 +95,18 @@ final class ClusterConnectionIT {
     }
 
     private ClusterConnection connection(int number, ClusterNetwork.Listener listener) {
-        return connection(number, "test", 0, listener);
+        return connection(number, "test", Optional.of(0), listener);
     }
 
     private ClusterConnection connection(
-            int number, String clusterName, int busPort, ClusterNetwork.Listener listener) {
+            int number, String clusterName, Optional<Integer> busPort, ClusterNetwork.Listener listener) {
+        return connection(number, clusterName, seedNodes.get(number).port(), busPort, listener);
+    }
+
+    private ClusterConnection connection(
+            int number, String clusterName, int port, Optional<Integer> busPort, ClusterNetwork.Listener listener) {
         ClusterSettings settings = new ClusterSettings(
-                clusterName,
-                "127.0.0.1",
-                seedNodes.get(number).port(),
-                seedNodes,
-                busPort,
-                Duration.ofSeconds(5),
-                ClusterTlsSettings.DEFAULT);
+                clusterName, "127.0.0.1", port, seedNodes, busPort, Duration.ofSeconds(5), ClusterTlsSettings.DEFAULT);
         ClusterConnection connection = new ClusterConnection(local, "n" + number, settings);
         connections.put(connection, listener);
         return connection;
@@ -169,7 +168,7 @@ final class ClusterConnectionIT {
     /** Another CLUSTER_NAME keeps Hazelcast from introducing the later nodes. */
     @Test
     void aRememberedPortLeadsOnlyToANodeOfTheSameCluster() throws Exception {
-        int busPort = ClusterTestPorts.choose();
+        Optional<Integer> busPort = Optional.of(ClusterTestPorts.choose());
         ClusterConnection staying = connection(0, new RecordingListener().inCluster(1));
         ClusterConnection first = connection(1, "test", busPort, new RecordingListener().inCluster(1));
         startBoth(staying, first);
@@ -192,6 +191,32 @@ final class ClusterConnectionIT {
         });
         assertEquals(HELLO, next(news));
         awaitInCluster(() -> staying.splitMillis() > 0);
+    }
+
+    /** Another CLUSTER_NAME keeps Hazelcast from introducing the returning node. */
+    @Test
+    void aNodeWithAMapAndANewAddressReachesAllNodesThroughOneSeed() throws Exception {
+        seedNodes.clear();
+        seedNodes.add(new HostPort("127.0.0.1", ClusterTestPorts.chooseWithBusPort()));
+        int otherPort = ClusterTestPorts.choose();
+        ClusterConnection seed = connection(0, "test", Optional.empty(), new RecordingListener().inCluster(1));
+        ClusterConnection other =
+                connection(1, "test", otherPort, Optional.of(0), new RecordingListener().inCluster(1));
+        BlockingQueue<Buffer> news = subscribe(other, "news");
+        startBoth(seed, other);
+
+        int newPort = ClusterTestPorts.chooseWithBusPort();
+        // This node gets another bus port, because its default one is taken.
+        try (ServerSocket taken = new ServerSocket(newPort + 100, 1, InetAddress.getByName("127.0.0.1"))) {
+            ClusterConnection returning = connection(
+                    2, "other", taken.getLocalPort() - 100, Optional.empty(), new RecordingListener().inCluster(1));
+            await(returning.checkPorts());
+            await(start(returning));
+            awaitInCluster(() -> {
+                returning.publish("news", HELLO);
+                return !news.isEmpty();
+            });
+        }
     }
 
     /** An idle node sends nothing else. */

@@ -130,7 +130,7 @@ class ClusterLogIT {
         ClusterTlsSettings tls =
                 ClusterTestMain.tlsSettings(Optional.of(authority.node(name).writeTo(files)));
         ClusterSettings settings = new ClusterSettings(
-                "test", HOST, port, List.of(new HostPort(HOST, seed)), 0, Duration.ofSeconds(30), tls);
+                "test", HOST, port, List.of(new HostPort(HOST, seed)), Optional.of(0), Duration.ofSeconds(30), tls);
         ClusterConnection node = new ClusterConnection(vertx, name, settings);
         nodes.add(node);
         node.start(new ClusterPortsTest.NoListener()).await();

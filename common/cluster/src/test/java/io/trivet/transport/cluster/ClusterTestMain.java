@@ -33,7 +33,7 @@ public final class ClusterTestMain {
                 self.host(),
                 self.port(),
                 seedNodes,
-                0,
+                Optional.of(0),
                 Duration.ofSeconds(5),
                 tlsSettings(
                         Optional.ofNullable(System.getProperty("certificates")).map(Path::of)));

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Finds free ports below those that Linux hands out, so that nobody else gets a port before its test binds it. */
 public final class ClusterTestPorts {
     private static final AtomicInteger NEXT =
-            new AtomicInteger(20_000 + (int) (ProcessHandle.current().pid() % 120) * 100);
+            new AtomicInteger(20_000 + (int) (ProcessHandle.current().pid() % 60) * 200);
 
     private ClusterTestPorts() {}
 
@@ -18,6 +18,15 @@ public final class ClusterTestPorts {
             return socket.getLocalPort();
         } catch (BindException taken) {
             return choose();
+        }
+    }
+
+    /** Returns a cluster port whose default bus port is free too. */
+    public static int chooseWithBusPort() throws IOException {
+        try (ServerSocket bus = new ServerSocket(choose() + 100, 1, InetAddress.getLoopbackAddress())) {
+            return bus.getLocalPort() - 100;
+        } catch (BindException taken) {
+            return chooseWithBusPort();
         }
     }
 }

@@ -26,6 +26,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -38,7 +39,7 @@ class FilteredJavaSerializerTest {
     @BeforeAll
     static void configureLikeANode() throws IOException {
         ClusterSettings settings = new ClusterSettings(
-                "test", "127.0.0.1", 1, List.of(), 0, Duration.ofSeconds(5), ClusterTlsSettings.DEFAULT);
+                "test", "127.0.0.1", 1, List.of(), Optional.of(0), Duration.ofSeconds(5), ClusterTlsSettings.DEFAULT);
         SerializationConfig config = HazelcastConfigFactory.create(
                         settings, AdvertisedAddress.resolve("127.0.0.1"), "session", NodeDiscoveryIT.FIRST_ATTEMPT, 1)
                 .getSerializationConfig();

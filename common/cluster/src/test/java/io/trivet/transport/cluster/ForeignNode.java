@@ -71,7 +71,7 @@ public final class ForeignNode {
                 ClusterAttacker.HOST,
                 ClusterTestPorts.choose(),
                 seeds,
-                0,
+                Optional.of(0),
                 Duration.ofSeconds(60),
                 ClusterTlsSettings.DEFAULT);
         Config config = HazelcastConfigFactory.create(

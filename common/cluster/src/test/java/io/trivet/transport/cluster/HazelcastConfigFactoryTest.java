@@ -7,6 +7,7 @@ import com.hazelcast.instance.EndpointQualifier;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class HazelcastConfigFactoryTest {
@@ -14,7 +15,13 @@ final class HazelcastConfigFactoryTest {
     @Test
     void limitsTheTimeToConnect() throws UnknownHostException {
         ClusterSettings settings = new ClusterSettings(
-                "test", "127.0.0.1", 5701, List.of(), 0, Duration.ofSeconds(5), ClusterTlsSettings.DEFAULT);
+                "test",
+                "127.0.0.1",
+                5701,
+                List.of(),
+                Optional.of(0),
+                Duration.ofSeconds(5),
+                ClusterTlsSettings.DEFAULT);
         Config config = HazelcastConfigFactory.create(
                 settings,
                 AdvertisedAddress.resolve(settings.host()),

@@ -13,6 +13,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -74,7 +75,13 @@ public final class NodeDiscoveryIT {
     void aRunningNodeAnswersTheProbe() throws IOException {
         HostPort self = at(ClusterTestPorts.choose());
         ClusterSettings settings = new ClusterSettings(
-                "test", self.host(), self.port(), List.of(self), 0, Duration.ofSeconds(5), ClusterTlsSettings.DEFAULT);
+                "test",
+                self.host(),
+                self.port(),
+                List.of(self),
+                Optional.of(0),
+                Duration.ofSeconds(5),
+                ClusterTlsSettings.DEFAULT);
         HazelcastInstance member = Hazelcast.newHazelcastInstance(HazelcastConfigFactory.create(
                 settings, AdvertisedAddress.resolve(self.host()), "session", LONG_STARTUP_WAIT, 1));
         try {

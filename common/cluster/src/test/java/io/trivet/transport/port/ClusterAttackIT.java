@@ -104,7 +104,9 @@ class ClusterAttackIT {
                 ClusterTestMain.tlsSettings(Optional.of(AUTHORITY.node(name).writeTo(directory.resolve(name))));
         List<HostPort> seeds = List.of(new HostPort("127.0.0.1", clusterPort));
         ClusterConnection node = new ClusterConnection(
-                vertx, name, new ClusterSettings(CLUSTER, "127.0.0.1", port, seeds, bus, Duration.ofSeconds(30), tls));
+                vertx,
+                name,
+                new ClusterSettings(CLUSTER, "127.0.0.1", port, seeds, Optional.of(bus), Duration.ofSeconds(30), tls));
         node.listen("traffic", Runnable::run, body -> TRAFFIC.release());
         return node;
     }

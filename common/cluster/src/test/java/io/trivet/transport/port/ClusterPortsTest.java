@@ -74,7 +74,7 @@ public class ClusterPortsTest {
                         "127.0.0.1",
                         clusterPort,
                         seeds,
-                        busPort,
+                        Optional.of(busPort),
                         Duration.ofSeconds(5),
                         ClusterTlsSettings.DEFAULT));
         connection.start(new NoListener()).await();
