@@ -169,6 +169,7 @@ spec:
                         SUSPECT_AFTER: {x-kubernetes-int-or-string: true}
                         WATCH_BACKLOG: {x-kubernetes-int-or-string: true}
                         WATCH_HEARTBEAT: {x-kubernetes-int-or-string: true}
+                        AUTO_REFILL: {x-kubernetes-int-or-string: true}
                         PARTITION_CACHE_KEYS: {x-kubernetes-int-or-string: true}
                         PARTITION_CACHE_SIZE: {x-kubernetes-int-or-string: true}
                         POSTGRES_ALLOW_DATA_LOSS: {x-kubernetes-int-or-string: true}

@@ -85,6 +85,8 @@ tests:
       - {series: 'trivet_rows_unrepairable{node="w2"}', values: 0x12}
       - {series: 'trivet_keys_in_doubt{node="w1"}', values: 0x12}
       - {series: 'trivet_keys_in_doubt{node="w2"}', values: 0x11 1}
+      - {series: 'trivet_store_set_aside{node="w1"}', values: 0x11 1}
+      - {series: 'trivet_store_set_aside{node="w2"}', values: 0x12}
       - {series: 'trivet_clock_error_seconds{node="w1"}', values: 0x10 -60 -60}
       - {series: 'trivet_clock_error_seconds{node="w2"}', values: 0x11 60}
     promql_expr_test:
@@ -98,6 +100,7 @@ tests:
           - {value: 1, labels: '{alertname="TrivetConflictingRows", node="w1"}'}
           - {value: 1, labels: '{alertname="TrivetDamagedRows", node="w1"}'}
           - {value: 1, labels: '{alertname="TrivetDamageRemains", node="w1"}'}
+          - {value: 1, labels: '{alertname="TrivetDatabaseSetAside", node="w1"}'}
           - {value: 1, labels: '{alertname="TrivetClockWrong", node="w1"}'}
 
   - name: a slow database differs from a busy one, and from one that has stalled once

@@ -131,6 +131,13 @@ groups:
           summary: '{{ $labels.node }} reports damage that does not heal. "trivet status" names the command to run.'
           runbook: docs/how-to/monitor.md#trivetdamageremains
 
+      - alert: TrivetDatabaseSetAside
+        expr: trivet_store_set_aside > 0
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.node }} has set a damaged database aside. Check its disk, and then delete that database.'
+          runbook: docs/how-to/monitor.md#trivetdatabasesetaside
+
       - alert: TrivetClockWrong
         expr: abs(trivet_clock_error_seconds) > 0
         for: 1m

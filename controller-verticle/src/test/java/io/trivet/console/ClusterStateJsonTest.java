@@ -69,7 +69,7 @@ final class ClusterStateJsonTest {
     @Test
     void reportsImpairmentsAndDamageThatNeedsAnOperator() {
         Node node = new Node("w1", OptionalInt.of(1), "", "", Release.UNKNOWN);
-        DamageReport damage = new DamageReport(2, 1, 0);
+        DamageReport damage = new DamageReport(2, 1, 0, false);
         NodeStatus status = new NodeStatus(
                 node, Role.WORKER, NodeHealth.UP, 0, Stats.UNKNOWN, false, false, "slow", DiskLevel.OK, damage);
         ClusterStateJson state = new ClusterStateJson(new SingleNodeCluster(status));

@@ -9,6 +9,7 @@ import io.trivet.settings.InvalidSettingsException;
 import io.trivet.telemetry.Metrics;
 import io.trivet.worker.disk.Ballast;
 import io.trivet.worker.role.WorkerExit;
+import io.trivet.worker.store.connection.StoreException;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -25,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,10 +39,13 @@ final class PostgresSupervisor {
     private static final int MAX_CRASHES_ON_BAD_DATA = 3;
     private static final int CONNECTIONS_PER_LANE = 8;
     private static final int SPARE_CONNECTIONS = 12;
+    private static final long SPARE_BYTES = 256 << 20;
+    private static final String DAMAGED_SUFFIX = "-damaged";
 
     private final Context context = Vertx.currentContext();
     private final Path dataDir;
     private final WorkerExit exit;
+    private final Consumer<StoreException> onDamage;
     private final Optional<Ballast> ballast;
     private final Optional<Long> memory;
     private final Map<String, String> settings;
@@ -48,15 +53,18 @@ final class PostgresSupervisor {
             Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "trivet-postgres"));
     private final AtomicInteger recentCrashes = new AtomicInteger();
     private volatile Optional<String> problem = Optional.empty();
+    private volatile boolean keepsDamagedDatabase;
     private Optional<OwnPostgres> postgres = Optional.empty();
     private PostgresBinaries binaries;
     private long binariesModifiedAt;
     private Optional<String> crashOnBadData = Optional.empty();
     private int recentCrashesOnBadData;
 
-    PostgresSupervisor(Path dataDir, WorkerSettings worker, Metrics metrics, WorkerExit exit) {
+    PostgresSupervisor(
+            Path dataDir, WorkerSettings worker, Metrics metrics, WorkerExit exit, Consumer<StoreException> onDamage) {
         this.dataDir = dataDir;
         this.exit = exit;
+        this.onDamage = onDamage;
         this.ballast = worker.store().database().allowDataLoss() ? Optional.empty() : Optional.of(new Ballast(dataDir));
         this.memory = worker.memory().total();
         this.settings = Map.of(
@@ -94,13 +102,40 @@ final class PostgresSupervisor {
                 .recover(wrapped -> Future.failedFuture(Objects.requireNonNullElse(wrapped.getCause(), wrapped)));
     }
 
-    /** Interrupts a start, because a recovery may take minutes. */
     Future<Void> stop() {
+        return finishWith(OwnPostgres::close);
+    }
+
+    /** Returns the id of the database's cluster. The new database needs the old one's space, and a reserve. */
+    Future<Optional<String>> checkRefill() {
+        return context.executeBlocking(() -> {
+            if (!OwnPostgres.oldDatabases(dataDir).isEmpty()) {
+                throw new IllegalStateException("an earlier database is still set aside in " + dataDir);
+            }
+            long needed = postgres.orElseThrow().bytesOnDisk() * 3 / 2 + SPARE_BYTES;
+            if (dataDir.toFile().getUsableSpace() < needed) {
+                throw new IllegalStateException("a second database needs " + (needed >> 20) + " MiB of free space");
+            }
+            return postgres.orElseThrow().clusterId();
+        });
+    }
+
+    /** The directory stays locked until the process ends. */
+    Future<Void> setAside() {
+        return finishWith(own -> LOG.warn("Kept the damaged database in {}.", own.setAside(DAMAGED_SUFFIX)));
+    }
+
+    boolean keepsDamagedDatabase() {
+        return keepsDamagedDatabase;
+    }
+
+    /** Interrupts a start, because a recovery may take minutes. */
+    private Future<Void> finishWith(Consumer<OwnPostgres> lastStep) {
         thread.shutdownNow();
         return context.executeBlocking(
                 () -> {
                     thread.awaitTermination(1, TimeUnit.MINUTES);
-                    postgres.ifPresent(OwnPostgres::close);
+                    postgres.ifPresent(lastStep);
                     return null;
                 },
                 false);
@@ -130,6 +165,8 @@ final class PostgresSupervisor {
     }
 
     private void watch() {
+        keepsDamagedDatabase =
+                OwnPostgres.oldDatabases(dataDir).stream().anyMatch(name -> name.endsWith(DAMAGED_SUFFIX));
         boolean running = true;
         try {
             running = postgres.orElseThrow().isRunning();
@@ -183,6 +220,15 @@ final class PostgresSupervisor {
         schedule(TimeUnit.SECONDS.toMillis(pauseSeconds), this::startServer);
     }
 
+    /** Returns true if PostgreSQL can never start again. */
+    boolean reportIfDamaged(Throwable cause) {
+        boolean isDamage = cause instanceof PostgresException failure && failure.isDamage();
+        if (isDamage) {
+            context.runOnContext(turn -> onDamage.accept(StoreException.damaged(cause.getMessage())));
+        }
+        return isDamage;
+    }
+
     private void schedule(long millis, Runnable step) {
         Runnable guarded = () -> {
             try {
@@ -193,7 +239,7 @@ final class PostgresSupervisor {
                     step.run();
                 }
             } catch (RuntimeException failure) {
-                if (!exit.exitIfDamaged(failure)) {
+                if (!reportIfDamaged(failure)) {
                     restartLater(WorkerExit.messageOf(failure));
                 }
             }

@@ -10,6 +10,7 @@ import io.trivet.settings.Configuration;
 import io.trivet.settings.InvalidSettingsException;
 import io.trivet.transport.cluster.ClusterConnection;
 import io.trivet.transport.rpc.MessageBatch;
+import io.trivet.worker.role.RefillQuorumCheck;
 import io.trivet.worker.role.WorkerExit;
 import io.trivet.worker.store.DatabaseEraser;
 import io.trivet.worker.store.SavedMap;
@@ -183,7 +184,7 @@ public final class RefillCommand implements Callable<Integer> {
         try (OwnPostgres postgres = OwnPostgres.lock(dataDir)) {
             clusterId = postgres.clusterId();
             checkAndConfirm();
-            print("Kept the old database in " + postgres.setAside() + ". Delete it after the refill.");
+            print("Kept the old database in " + postgres.setAside("") + ". Delete it after the refill.");
         }
     }
 

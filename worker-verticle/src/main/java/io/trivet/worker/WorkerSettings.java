@@ -34,7 +34,8 @@ public record WorkerSettings(
         LaneEnvironment.Tuning tuning,
         WatchFeed.Limits watchLimits,
         DiskMonitor.Settings disk,
-        WorkerMemory memory) {
+        WorkerMemory memory,
+        boolean autoRefill) {
     private static final long RECONNECT_MILLIS = 250;
     private static final long RESPONSE_TIMEOUT_MILLIS = 15_000;
 
@@ -78,6 +79,11 @@ public record WorkerSettings(
             SettingType.SIZE.where(size -> size >= 256 << 20, "a size of at least 256MiB"),
             "The quota for the worker's database and PostgreSQL's WAL together. Set it if the worker cannot see"
                     + " PostgreSQL's disk. Writes that add data are refused before this size is reached.");
+    private static final Setting<Boolean> AUTO_REFILL = Setting.of(
+            "AUTO_REFILL",
+            SettingType.BOOLEAN,
+            "true",
+            "Lets a worker with `DATA_DIR` set a damaged database aside and refill itself, if that is safe.");
     private static final Setting<Integer> STORAGE_THREADS = Setting.of(
             "STORAGE_THREADS",
             SettingType.integer(1, 64),
@@ -122,6 +128,7 @@ public record WorkerSettings(
             POSTGRES_ALLOW_DATA_LOSS,
             POSTGRES_DISK,
             POSTGRES_DISK_SIZE,
+            AUTO_REFILL,
             STORAGE_THREADS,
             STALL_LIMIT,
             WORKER_CACHE_SIZE,
@@ -165,7 +172,8 @@ public record WorkerSettings(
                         configuration.get(POSTGRES_DISK).or(postgres::dataDir),
                         configuration.get(POSTGRES_DISK_SIZE),
                         postgres.dataDir().map(OwnPostgres::walDirectory)),
-                memory);
+                memory,
+                configuration.get(AUTO_REFILL));
     }
 
     public Worker.Settings role() {

@@ -8,8 +8,8 @@ public interface ProcessExit {
     /** The exit code for failures that a restart does not fix. */
     int NEEDS_OPERATOR = 3;
 
-    /** The exit code of a node that cannot join the cluster. The process supervisor should restart the node. */
-    int JOIN_FAILED = 42;
+    /** The exit code after a failed join, or before a refill. The process supervisor should restart the node. */
+    int RESTART = 42;
 
     void exit(int exitCode, String reason);
 

@@ -3093,7 +3093,7 @@ components:
         disk: { type: string, description: "Present while the worker is short of disk space: `low`, `full` or `exhausted`" }
         damage:
           type: object
-          description: Present if the worker knows of damage. Each count stops at 10,000.
+          description: Present if the worker knows of damage, or keeps a damaged database. Each count stops at 10,000.
           required: [rows, unrepairable_rows, keys_in_doubt, description]
           properties:
             rows: { type: integer, description: Damaged rows that were found in its database in the last day }

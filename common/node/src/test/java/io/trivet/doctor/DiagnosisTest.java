@@ -378,12 +378,18 @@ final class DiagnosisTest {
 
     @Test
     void damageIsAProblemUnlessItIsRepaired() {
-        w.get(0).damage = new DamageReport(3, 0, 0);
-        w.get(1).damage = new DamageReport(3, 2, 0);
-        w.get(2).damage = new DamageReport(0, 0, 1);
+        w.get(0).damage = new DamageReport(3, 0, 0, false);
+        w.get(1).damage = new DamageReport(3, 2, 0, false);
+        w.get(2).damage = new DamageReport(0, 0, 1, false);
         assertFinds(
                 "PROBLEM databases: Damaged rows on w1 in the last day: 3, of which 2 cannot",
                 "PROBLEM databases: Keys in doubt that w2 leads: 1.",
                 "WARNING databases: Damaged rows on w0");
+    }
+
+    @Test
+    void aDatabaseThatIsSetAsideIsAWarning() {
+        w.get(0).damage = new DamageReport(0, 0, 0, true);
+        assertFinds("WARNING databases: w0 has set its damaged database aside");
     }
 }

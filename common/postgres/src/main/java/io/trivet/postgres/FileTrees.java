@@ -1,5 +1,6 @@
 package io.trivet.postgres;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,6 +26,14 @@ public final class FileTrees {
         for (Path path : deepestFirst) {
             Files.deleteIfExists(path);
         }
+    }
+
+    /** Unlike {@link Files#walk}, this does not fail if a running server deletes a file meanwhile. */
+    static long size(File root) {
+        File[] children = root.listFiles();
+        return children == null
+                ? root.length()
+                : Stream.of(children).mapToLong(FileTrees::size).sum();
     }
 
     static boolean isEmpty(Path directory) throws IOException {

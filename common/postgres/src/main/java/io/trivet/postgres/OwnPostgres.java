@@ -23,6 +23,7 @@ public final class OwnPostgres implements AutoCloseable {
     public static final String LOCKED_SETTING = "trivet.locked";
 
     private static final String CLUSTER_ID_FILE = "cluster-id";
+    private static final String SET_ASIDE_PREFIX = "postgres-until-";
     private static final long MAX_LOG_BYTES = 1 << 20;
 
     /** Less than one WAL file. */
@@ -191,12 +192,23 @@ public final class OwnPostgres implements AutoCloseable {
         }
     }
 
-    /** Renames the stopped database, so that the next start creates an empty one. Returns its new path. */
-    public Path setAside() {
+    /** Returns the names of the databases that are set aside. */
+    public static List<String> oldDatabases(Path dataDir) {
+        String[] names = dataDir.toFile().list((parent, name) -> name.startsWith(SET_ASIDE_PREFIX));
+        return names == null ? List.of() : List.of(names);
+    }
+
+    public long bytesOnDisk() {
+        return FileTrees.size(files.home().toFile());
+    }
+
+    /** Stops and renames the database, so that the next start creates an empty one. Returns its new path. */
+    public Path setAside(String suffix) {
         // Without binaries, the worker could not start again.
         PostgresBinaries.preferringSystem();
+        stop();
         String time = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString().replace(":", "");
-        Path target = files.home().resolveSibling("postgres-until-" + time);
+        Path target = files.home().resolveSibling(SET_ASIDE_PREFIX + time + suffix);
         return PostgresException.wrapIo("Cannot rename " + files.home(), () -> Files.move(files.home(), target));
     }
 

@@ -5,6 +5,7 @@ import io.trivet.core.consensus.protocol.RowDamage;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** Remembers the damage in this worker's database. Any thread may use it. */
@@ -18,6 +19,7 @@ public final class DamageRecords {
 
     private final LongSupplier nowMillis;
     private final LongSupplier keysInDoubt;
+    private final BooleanSupplier databaseSetAside;
     private final Map<Integer, Long> impairedUntil = new ConcurrentHashMap<>();
     private final Map<RowId, Long> damagedUntil = new ConcurrentHashMap<>();
     private final Map<RowId, Long> unrepairableUntil = new ConcurrentHashMap<>();
@@ -25,9 +27,10 @@ public final class DamageRecords {
     /** The hash bounds the memory. A collision only lowers a count. */
     private record RowId(int partition, int keyHash) {}
 
-    DamageRecords(LongSupplier nowMillis, LongSupplier keysInDoubt) {
+    DamageRecords(LongSupplier nowMillis, LongSupplier keysInDoubt, BooleanSupplier databaseSetAside) {
         this.nowMillis = nowMillis;
         this.keysInDoubt = keysInDoubt;
+        this.databaseSetAside = databaseSetAside;
     }
 
     void add(RowDamage damage) {
@@ -57,7 +60,10 @@ public final class DamageRecords {
 
     DamageReport report() {
         return new DamageReport(
-                unexpired(damagedUntil).size(), unexpired(unrepairableUntil).size(), keysInDoubt.getAsLong());
+                unexpired(damagedUntil).size(),
+                unexpired(unrepairableUntil).size(),
+                keysInDoubt.getAsLong(),
+                databaseSetAside.getAsBoolean());
     }
 
     private <T> Set<T> unexpired(Map<T, Long> entries) {

@@ -77,6 +77,12 @@ final class Lane {
         workerNumber = NOT_SERVING;
     }
 
+    /** Stops serving for good. */
+    void abandon(StoreException damage) {
+        stopped = true;
+        pause(damage.getMessage());
+    }
+
     /** Closes the replicas and the store. New replicas on the same store could miss a promise that is in flight. */
     private Future<Void> disconnect(String reason) {
         Optional<Connection> last = connection;

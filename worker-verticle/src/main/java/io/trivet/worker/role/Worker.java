@@ -15,6 +15,7 @@ import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.Impairments;
 import io.trivet.transport.rpc.MessageBatch;
 import io.trivet.worker.store.PostgresStore;
+import io.trivet.worker.store.connection.StoreException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Collection;
@@ -56,6 +57,8 @@ public final class Worker implements LineageSource {
     private boolean lineageConfirmed;
     private Set<UUID> declaredLost = Set.of();
     private Optional<Future<Void>> leadershipsTransferred = Optional.empty();
+    private Optional<Future<?>> joined = Optional.empty();
+    private boolean damaged;
     private boolean stopped;
 
     /** @param isAlone whether the node has no cluster ports */
@@ -71,11 +74,12 @@ public final class Worker implements LineageSource {
         this.node = new ClusterNode(settings.node(), membership, this);
         this.damage = new DamageRecords(
                 scheduler::nowMillis,
-                () -> workerState.map(WorkerState::keysInDoubt).orElse(0));
+                () -> workerState.map(WorkerState::keysInDoubt).orElse(0),
+                () -> isFinalized() && machine.keepsDamagedDatabase());
         this.impairments = new WorkerImpairments(
                 scheduler.clock(), () -> membership.nodeList().isSlow(number), damage);
         this.lanes = new LaneGroup(
-                settings, node, machine, new DamageReporter(node, damage, () -> number), exit::storeFailed);
+                settings, node, machine, new DamageReporter(node, damage, () -> number), this::onStoreFailed);
     }
 
     public ClusterNode node() {
@@ -101,10 +105,25 @@ public final class Worker implements LineageSource {
         state.savedMap().ifPresent(membership.maps()::offer);
         membership.onHeartbeat((sender, heartbeat) ->
                 heartbeat.lineage().ifPresent(lineage -> onHeartbeat(lineage, heartbeat, state)));
-        lanes.deploy(state, this::transferLeadershipsOnce)
+        joined = Optional.of(lanes.deploy(state, this::transferLeadershipsOnce)
                 .compose(deployed -> membership.join(() -> heartbeat(state)))
-                .onSuccess(joined -> onJoined(state))
-                .onFailure(this::onJoinFailed);
+                .onSuccess(done -> onJoined(state))
+                .onFailure(this::onJoinFailed));
+    }
+
+    /** Ends the process. A damaged worker first stops serving, and sets its database aside if that is safe. */
+    public void onStoreFailed(StoreException failure) {
+        if (failure.kind() != StoreException.Kind.DAMAGED) {
+            exit.storeFailed(failure);
+        } else if (!damaged) {
+            damaged = true;
+            LOG.warn("The worker stops serving, and checks whether it can refill itself: {}", failure.getMessage());
+            joined.ifPresent(join -> join.onSuccess(done -> lanes.runOnAll(lane -> lane.abandon(failure))));
+            new AutomaticRefill(node, settings.node().name())
+                    .awaitSafety(machine.checkRefill(), () -> joined.orElseGet(membership::observe))
+                    .compose(safe -> machine.setDatabaseAside())
+                    .onComplete(aside -> exit.restartForRefill(), cause -> exit.damaged(failure.getMessage(), cause));
+        }
     }
 
     private void onJoinFailed(Throwable cause) {
@@ -187,12 +206,16 @@ public final class Worker implements LineageSource {
                 membership.maps().version());
     }
 
-    /** Fails until the database has been read. An empty result would wrongly claim that no lineage was ever seen. */
+    /**
+     * Fails until the database has been read, because an empty result would wrongly claim that no lineage was ever
+     * seen. Also fails after damage, so that no other worker's {@link AutomaticRefill} relies on this database.
+     */
     @Override
     public Future<Optional<DatabaseLineage>> latestLineage(UUID identity) {
         return workerState
+                .filter(state -> !damaged)
                 .map(state -> Future.succeededFuture(state.seenLineage(identity)))
-                .orElseGet(() -> Future.failedFuture("the worker is still starting"));
+                .orElseGet(() -> Future.failedFuture("the worker is still starting, or is damaged"));
     }
 
     @Override
@@ -233,12 +256,14 @@ public final class Worker implements LineageSource {
     private Heartbeat heartbeat(WorkerState state) {
         OptionalInt known = lineageConfirmed ? OptionalInt.of(number) : OptionalInt.empty();
         Impairments own = impairments.current();
-        // Release 1.2 would drop a heartbeat that names such workers.
-        boolean finalized =
-                membership.maps().newest().filter(ClusterMap::hasFourthVersion).isPresent();
-        WorkerSet behind = finalized ? state.foundBehind() : WorkerSet.empty();
+        WorkerSet behind = isFinalized() ? state.foundBehind() : WorkerSet.empty();
         return node.heartbeat(
                 known, state.leadershipReport(own, membership.nodeList().foundSlow(), behind), state.storeReport());
+    }
+
+    /** Release 1.2 would drop a heartbeat that names lagging workers, or a database that is set aside. */
+    private boolean isFinalized() {
+        return membership.maps().newest().filter(ClusterMap::hasFourthVersion).isPresent();
     }
 
     /** Hands this node's duties to other nodes, or fails if a quorum needs it. */

@@ -3,7 +3,6 @@ package io.trivet.worker.role;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.membership.ProcessExit;
-import io.trivet.postgres.PostgresException;
 import io.trivet.server.NodeMain;
 import io.trivet.worker.store.connection.StoreException;
 import java.nio.file.Path;
@@ -26,22 +25,18 @@ public record WorkerExit(ProcessExit process) {
     }
 
     public void startFailed(Throwable cause) {
-        if (!exitIfDamaged(cause)) {
-            process.exit(NodeMain.EXIT_START_FAILED, messageOf(cause));
-        }
+        process.exit(NodeMain.EXIT_START_FAILED, messageOf(cause));
     }
 
-    /** Returns true if the worker is exiting, because its own PostgreSQL can never start again. */
-    public boolean exitIfDamaged(Throwable cause) {
-        if (cause instanceof PostgresException failure && failure.isDamage()) {
-            process.exit(
-                    ProcessExit.NEEDS_OPERATOR,
-                    failure.getMessage()
-                            + "\nThe database is damaged. The worker has deleted nothing. To set the database aside and"
-                            + " get the keys from the other workers, " + REFILL);
-            return true;
-        }
-        return false;
+    void damaged(String damage, Throwable objection) {
+        process.exit(
+                ProcessExit.NEEDS_OPERATOR,
+                damage + ". The worker has deleted nothing. It does not refill itself: " + messageOf(objection)
+                        + ". Check the disk. To get the keys from the other workers, " + REFILL);
+    }
+
+    void restartForRefill() {
+        process.exit(ProcessExit.RESTART, "the damaged database is set aside. The next start refills this worker.");
     }
 
     public void databaseVanished(Path dataDir) {
@@ -52,14 +47,8 @@ public record WorkerExit(ProcessExit process) {
                         + " the worker. If the directory is empty, the other workers then refill it.");
     }
 
-    public void storeFailed(StoreException failure) {
+    void storeFailed(StoreException failure) {
         switch (failure.kind()) {
-            case DAMAGED ->
-                process.exit(
-                        ProcessExit.NEEDS_OPERATOR,
-                        failure.getMessage()
-                                + ". The worker has deleted nothing. Check the disk. To get the keys from the other"
-                                + " workers, " + REFILL);
             case OUTDATED -> process.exit(ProcessExit.NEEDS_OPERATOR, explainOutdated(failure.getMessage()));
             case NOT_OURS -> databaseTakenOver(messageOf(failure));
             default -> fatalError(failure);

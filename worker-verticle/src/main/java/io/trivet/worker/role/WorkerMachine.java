@@ -5,6 +5,7 @@ import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.worker.store.LaneStore;
 import io.vertx.core.Future;
+import java.util.Optional;
 import java.util.UUID;
 
 /** The database and the threads of a {@link Worker}. The simulation replaces them. */
@@ -21,6 +22,15 @@ public interface WorkerMachine {
 
     /** Keeps the id outside the database, if possible, so that it survives damage. */
     void rememberCluster(UUID id);
+
+    /** Returns the remembered cluster id. Fails with the reason if the settings or the disk forbid a refill. */
+    Future<Optional<String>> checkRefill();
+
+    /** Stops the damaged database for good, and keeps it under another name. */
+    Future<?> setDatabaseAside();
+
+    /** Whether an operator has yet to delete such a database. Any thread may call this. */
+    boolean keepsDamagedDatabase();
 
     /** Lets the simulation see the protocol's events too. */
     default ConsensusListener observe(ConsensusListener events) {

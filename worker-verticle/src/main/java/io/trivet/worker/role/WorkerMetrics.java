@@ -57,6 +57,10 @@ public final class WorkerMetrics {
                 "keys.in.doubt",
                 "Keys that this leader cannot serve, because a replica is damaged and too few others answer",
                 () -> damage.report().keysInDoubt());
+        metrics.gauge(
+                "store.set.aside",
+                "1 after this worker has refilled itself, until you delete its damaged database",
+                () -> damage.report().databaseSetAside() ? 1 : 0);
     }
 
     public static void registerLane(Metrics metrics, LaneLoop lane, WorkerState state) {

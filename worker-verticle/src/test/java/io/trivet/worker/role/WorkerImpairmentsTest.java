@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 final class WorkerImpairmentsTest {
     private long now;
-    private final DamageRecords damage = new DamageRecords(() -> now, () -> 0);
+    private final DamageRecords damage = new DamageRecords(() -> now, () -> 0, () -> false);
     private final WorkerImpairments impairments =
             new WorkerImpairments(new NodeClock(() -> now, () -> now), () -> false, damage);
 
@@ -33,7 +33,7 @@ final class WorkerImpairmentsTest {
         assertEquals(Set.of(7, 8, 9), impairments.current().damagedPartitions());
         now++;
         assertEquals(Set.of(8, 9), impairments.current().damagedPartitions());
-        assertEquals(new DamageReport(3, 1, 0), impairments.current().damage());
+        assertEquals(new DamageReport(3, 1, 0, false), impairments.current().damage());
         now = DamageRecords.KEEP_MILLIS;
         assertEquals(Impairments.NONE, impairments.current());
     }
@@ -42,6 +42,6 @@ final class WorkerImpairmentsTest {
     void manyDamagedRowsHideNoUnrepairableRow() {
         IntStream.range(0, 2 * DamageRecords.MAX_ROWS).forEach(i -> report(7, "k" + i, RowDamage.Kind.WRONG));
         report(7, "last", RowDamage.Kind.UNREPAIRABLE);
-        assertEquals(new DamageReport(DamageRecords.MAX_ROWS, 1, 0), damage.report());
+        assertEquals(new DamageReport(DamageRecords.MAX_ROWS, 1, 0, false), damage.report());
     }
 }

@@ -53,17 +53,19 @@ public final class HeartbeatCodec {
             PARTITION.list().as(Set::copyOf, set -> set.stream().sorted().toList());
     private static final Format<WorkerSet> WORKERS =
             WORKER.list().as(WorkerSet::copyOf, set -> set.stream().boxed().toList());
-    private static final Format<DamageReport> DAMAGE = fields(DamageReport.class, LONG, LONG, LONG);
-    private static final Format<Impairments> IMPAIRMENTS =
-            fields(Impairments.class, BOOLEAN, BOOLEAN, PARTITIONS, oneOf(List.of(DiskLevel.values())), DAMAGE);
 
     /** The formats 1, 2 and 3 of a heartbeat differ only in this report. A node sends the first one that fits. */
     private static final List<Format<PartitionReport>> REPORTS = List.of(
             report(always(Impairments.NONE), always(WorkerSet.empty()), always(WorkerSet.empty())),
-            report(IMPAIRMENTS, WORKERS, always(WorkerSet.empty())),
-            report(IMPAIRMENTS, WORKERS, WORKERS));
+            report(impairments(always(false)), WORKERS, always(WorkerSet.empty())),
+            report(impairments(BOOLEAN), WORKERS, WORKERS));
 
     private HeartbeatCodec() {}
+
+    private static Format<Impairments> impairments(Format<Boolean> databaseSetAside) {
+        Format<DamageReport> damage = fields(DamageReport.class, LONG, LONG, LONG, databaseSetAside);
+        return fields(Impairments.class, BOOLEAN, BOOLEAN, PARTITIONS, oneOf(List.of(DiskLevel.values())), damage);
+    }
 
     private static Format<PartitionReport> report(
             Format<Impairments> impairments, Format<WorkerSet> slow, Format<WorkerSet> behind) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 final class HeartbeatFormatTest {
     private static final Release RELEASE = new Release("1.1.0", 1, 2);
     private static final Impairments IMPAIRED =
-            new Impairments(true, false, Set.of(5, 300), DiskLevel.FULL, new DamageReport(300, 2, 1));
+            new Impairments(true, false, Set.of(5, 300), DiskLevel.FULL, new DamageReport(300, 2, 1, false));
     private static final SampleFormat<Heartbeat> FORMAT =
             SampleFormat.ofBuffers(HeartbeatCodec::encode, HeartbeatCodec::decode);
 
@@ -65,7 +65,7 @@ final class HeartbeatFormatTest {
     }
 
     @Test
-    void workersBehind() throws IOException {
+    void workersBehindAndDatabasesSetAside() throws IOException {
         SampleFile file = new SampleFile(4, "heartbeats");
         file.add(
                 FORMAT,
@@ -76,6 +76,11 @@ final class HeartbeatFormatTest {
                         Impairments.NONE,
                         WorkerSet.of(1),
                         WorkerSet.of(2, 4)));
+        Impairments refilled = new Impairments(false, false, Set.of(), DiskLevel.OK, new DamageReport(0, 0, 0, true));
+        file.add(
+                FORMAT,
+                "set-aside",
+                heartbeat(Heartbeat.Role.WORKER, Heartbeat.Status.HEALTHY, refilled, WorkerSet.empty()));
         file.verify();
     }
 

@@ -6,11 +6,15 @@ package io.trivet.core.consensus.protocol;
  * @param rows the damaged rows that were found in its database within the last day
  * @param unrepairableRows how many of these rows cannot be overwritten
  * @param keysInDoubt the keys that it cannot serve as leader; the damage may be on another worker
+ * @param databaseSetAside whether it has refilled itself, and still keeps the damaged database
  */
-public record DamageReport(long rows, long unrepairableRows, long keysInDoubt) {
-    public static final DamageReport NONE = new DamageReport(0, 0, 0);
+public record DamageReport(long rows, long unrepairableRows, long keysInDoubt, boolean databaseSetAside) {
+    public static final DamageReport NONE = new DamageReport(0, 0, 0, false);
 
     public String describe(String worker) {
+        if (databaseSetAside && rows + keysInDoubt == 0) {
+            return worker + " has set its damaged database aside. It does not do so again while that one exists.";
+        }
         String found = "Damaged rows on %s in the last day: %s, of which %s cannot be repaired."
                 .formatted(worker, rows, unrepairableRows);
         String doubts = "Keys in doubt that %s leads: %s.".formatted(worker, keysInDoubt);
@@ -21,6 +25,9 @@ public record DamageReport(long rows, long unrepairableRows, long keysInDoubt) {
     public String advice(String worker) {
         if (keysInDoubt > 0) {
             return "Start the workers that are down. If none can return, run 'trivet scrub --resolve'.";
+        }
+        if (databaseSetAside && unrepairableRows == 0) {
+            return "Check the disk of " + worker + ". After the refill, delete postgres-until-* in its DATA_DIR.";
         }
         return unrepairableRows > 0
                 ? "Run 'trivet refill' on " + worker + "."

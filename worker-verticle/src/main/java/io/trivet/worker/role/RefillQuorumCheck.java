@@ -1,11 +1,14 @@
-package io.trivet.worker;
+package io.trivet.worker.role;
 
+import io.trivet.core.consensus.protocol.DamageReport;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.topology.DiskLevel;
 import io.trivet.core.topology.Quorum;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.membership.NodeInfo;
 import io.trivet.transport.message.Heartbeat;
+import io.trivet.transport.message.Impairments;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -20,14 +23,14 @@ import java.util.stream.IntStream;
  * @param clusterId the cluster that the worker has noted in its {@code DATA_DIR}
  * @param live the nodes that send heartbeats
  */
-record RefillQuorumCheck(
+public record RefillQuorumCheck(
         Predicate<WorkerInfo> isOwn, Optional<String> clusterId, Optional<ClusterMap> newestMap, List<NodeInfo> live) {
 
-    static final String ONE_REPLICA =
+    public static final String ONE_REPLICA =
             "A cluster with one replica cannot refill a worker. Use 'trivet backup' and 'trivet restore' there";
 
     /** Returns the reason against emptying the database, if there is one. */
-    Optional<String> objection() {
+    public Optional<String> objection() {
         // An old map may name voters that no longer have the partition.
         Optional<ClusterMap> current = newestMap.filter(
                 map -> live.stream().allMatch(node -> node.heartbeat().mapVersion() <= map.version()));
@@ -40,11 +43,7 @@ record RefillQuorumCheck(
             return Optional.of("the database belongs to cluster " + clusterId.get() + ", but the other nodes belong to "
                     + map.clusterId() + ". Check DATA_DIR and SEED_NODES");
         }
-        WorkerSet serving = WorkerSet.of(live.stream()
-                .map(NodeInfo::heartbeat)
-                .filter(heartbeat -> heartbeat.store().status() == Heartbeat.Status.HEALTHY)
-                .flatMapToInt(heartbeat -> heartbeat.node().number().stream())
-                .toArray());
+        WorkerSet serving = serving(any -> true);
         if (map.workers().stream().filter(isOwn).anyMatch(own -> serving.contains(own.number()))) {
             return Optional.of("the worker is still serving, from another copy of this database. Stop it first");
         }
@@ -52,6 +51,57 @@ record RefillQuorumCheck(
                         ClusterMap.MAP_PARTITION, map.partitions().size())
                 .allMatch(partition -> Quorum.of(map.config(partition)).isReachedBy(serving));
         return complete ? Optional.empty() : Optional.of(explainMissingQuorum(map, serving));
+    }
+
+    /** No person judges the risk of an automatic refill, so a quorum is not enough for it. */
+    Optional<String> objectionToAutomaticRefill() {
+        return objection().or(() -> newestMap.flatMap(this::weakReplica));
+    }
+
+    private Optional<String> weakReplica(ClusterMap map) {
+        if (!map.hasFourthVersion()) {
+            return Optional.of("heartbeats show a lagging replica only once the upgrade is finalized");
+        }
+        if (map.workers().stream().filter(isOwn).noneMatch(own -> own.state() == WorkerInfo.State.ACTIVE)) {
+            return Optional.of("the worker is drained, removed or unknown, but would return as an active worker");
+        }
+        WorkerSet own = WorkerSet.of(map.workers().stream()
+                .filter(isOwn)
+                .mapToInt(WorkerInfo::number)
+                .toArray());
+        WorkerSet sound = live.stream()
+                .map(node -> node.heartbeat().partitions().foundBehind())
+                .reduce(serving(node -> isIntact(node.impairments())), WorkerSet::minus);
+        return IntStream.range(ClusterMap.MAP_PARTITION, map.partitions().size())
+                .filter(partition -> map.config(partition).replicas().intersects(own))
+                .filter(partition ->
+                        !sound.containsAll(map.config(partition).replicas().minus(own))
+                                || partition != ClusterMap.MAP_PARTITION && !hasVerifiedLeader(partition))
+                .mapToObj("another replica of partition %d is down, catching up, damaged or out of space"::formatted)
+                .findFirst();
+    }
+
+    private static boolean isIntact(Impairments worker) {
+        return worker.damage().equals(DamageReport.NONE)
+                && worker.damagedPartitions().isEmpty()
+                && worker.disk() != DiskLevel.EXHAUSTED;
+    }
+
+    /** Only a leader knows which replicas lag behind, and a new leader learns that while it verifies its rows. */
+    private boolean hasVerifiedLeader(int partition) {
+        return live.stream()
+                .map(node -> node.heartbeat().partitions())
+                .anyMatch(led -> led.leaderBallots().containsKey(partition)
+                        && led.verifiedCount() == led.leaderBallots().size());
+    }
+
+    private WorkerSet serving(Predicate<NodeInfo> condition) {
+        return WorkerSet.of(live.stream()
+                .filter(condition)
+                .map(NodeInfo::heartbeat)
+                .filter(heartbeat -> heartbeat.store().status() == Heartbeat.Status.HEALTHY)
+                .flatMapToInt(heartbeat -> heartbeat.node().number().stream())
+                .toArray());
     }
 
     private static String explainMissingQuorum(ClusterMap map, WorkerSet serving) {
