@@ -12,6 +12,12 @@ final class NodeMutants {
                     in("LineageCollector")
                             .replace("ask(); return result.future();", "return Future.succeededFuture();")),
             Mutant.of(
+                    "D9: a damaged worker relies on heartbeats for its refill",
+                    in("AutomaticRefill").remove(".filter(other -> answered.contains(other.session()))")),
+            Mutant.of(
+                    "D9: a damaged worker lets another one rely on it",
+                    in("Worker").remove(".filter(state -> !damaged)")),
+            Mutant.of(
                     "nobody elects a leader for an idle partition",
                     in("LeaderlessPartitions").remove("due.add(partition);")),
             Mutant.of(

@@ -22,6 +22,8 @@ public final class HealingSimulation {
 
     private static final int SINGLE_FAULTS = 3;
     private static final int SEEDS_PER_LONG_OUTAGE = 25;
+    private static final int SEEDS_PER_REFILL = 25;
+    private static final int REFILL_ROUNDS = 3;
 
     private enum Kind {
         /** Faults overlap. */
@@ -32,6 +34,8 @@ public final class HealingSimulation {
         SINGLE_FAULTS,
         /** A worker returns after it has missed many writes. */
         LONG_OUTAGE,
+        /** A damaged worker refills itself. Then two workers at a time are damaged. */
+        REFILLS,
         /** Two workers lose their disks, and an operator recovers the cluster. */
         RECOVERY
     }
@@ -47,9 +51,14 @@ public final class HealingSimulation {
         Kind drawn = random.oneIn(16)
                 ? Kind.RECOVERY
                 : random.pick(List.of(Kind.MANY_FAULTS, Kind.MANY_FAULTS, Kind.EARLY_FAULTS, Kind.SINGLE_FAULTS));
-        this.kind = seed % SEEDS_PER_LONG_OUTAGE == 0 ? Kind.LONG_OUTAGE : drawn;
-        RunProfile profile =
-                RunProfile.ofHealing(random, options.operations() / (kind == Kind.SINGLE_FAULTS ? SINGLE_FAULTS : 1));
+        Kind usual = seed % SEEDS_PER_REFILL == 2 ? Kind.REFILLS : drawn;
+        this.kind = seed % SEEDS_PER_LONG_OUTAGE == 0 ? Kind.LONG_OUTAGE : usual;
+        int rounds = switch (kind) {
+            case SINGLE_FAULTS -> SINGLE_FAULTS;
+            case REFILLS -> REFILL_ROUNDS;
+            default -> 1;
+        };
+        RunProfile profile = RunProfile.ofHealing(random, options.operations() / rounds);
         RunOptions drawnOptions = drawWorkloads(options);
         this.cluster = new NodeCluster(new VirtualTime(), random.fork(), profile, drawnOptions);
         this.workloads = new Workloads(cluster, random.fork(), drawnOptions);
@@ -94,6 +103,7 @@ public final class HealingSimulation {
                 runClients();
                 new LongOutage(cluster).run();
             }
+            case REFILLS -> runRefills();
             case RECOVERY -> runRecovery();
             default -> {
                 nemesis.start();
@@ -127,10 +137,38 @@ public final class HealingSimulation {
         cluster.avoid(victim);
         cluster.time().schedule(random.below(500), () -> nemesis.inject(fault, victim));
         runClients();
+        checkNoRequestFailed(fault + " at " + victim);
+        awaitHealing();
+    }
+
+    private void checkNoRequestFailed(String fault) {
         RunCounters counters = cluster.counters();
         if (counters.failed + counters.failedLists + counters.unknown + counters.retried > 0) {
-            cluster.invariants().report("a request has failed, although the only fault was " + fault + " at " + victim);
+            cluster.invariants().report("a request has failed, although the only fault was " + fault);
         }
+    }
+
+    private void runRefills() {
+        SimNode victim = random.pick(cluster.workers());
+        cluster.avoid(victim);
+        cluster.time().schedule(random.below(500), victim::damageDatabase);
+        runClients();
+        checkNoRequestFailed("damage at " + victim);
+        // The clients may be done before the damage.
+        cluster.runUntil(cluster.time().now() + 500, () -> false);
+        awaitEndOfDamage();
+        if (!victim.keepsDamagedDatabase()) {
+            cluster.invariants().report(victim + " has not refilled itself, although all other workers were healthy");
+        }
+        DamagedWorkers pair = new DamagedWorkers(cluster, random);
+        pair.damageTwoAtOnce();
+        awaitEndOfDamage();
+        pair.damageTwoAmidFaults();
+        awaitEndOfDamage();
+    }
+
+    private void awaitEndOfDamage() {
+        cluster.await(HEALING_LIMIT_MILLIS, () -> cluster.workers().stream().noneMatch(SimNode::isDamaged));
         awaitHealing();
     }
 

@@ -35,6 +35,8 @@ final class SimBus {
     private static final class Link {
         private long cutUntil;
         private long lastArrival;
+        private long lagSince;
+        private long lagUntil;
     }
 
     SimBus(TestedCluster cluster, SeededRandom random) {
@@ -53,6 +55,13 @@ final class SimBus {
             Link link = link(from, to);
             link.cutUntil = Math.max(link.cutUntil, cluster.time().now() + millis);
         }
+    }
+
+    /** Heartbeats fall further and further behind. A sudden delay would make the nodes use a relay. */
+    void delayHeartbeats(int from, int to, long millis) {
+        Link link = link(from, to);
+        link.lagSince = cluster.time().now();
+        link.lagUntil = link.lagSince + millis;
     }
 
     private Link link(int from, int to) {
@@ -138,7 +147,10 @@ final class SimBus {
             byte[] bytes = body.getBytes();
             cluster.digest().addMessage(machine, to.machine);
             Runnable arrive = () -> to.handlers.get(address).handle(Buffer.buffer(bytes));
-            if (cluster.profile().hasRealLimits() || !to.takesRequestsAt(address)) {
+            Link link = link(machine, to.machine);
+            if (cluster.time().now() < link.lagUntil && isHeartbeat(to, address)) {
+                to.time.schedule((cluster.time().now() - link.lagSince) / 4, arrive);
+            } else if (cluster.profile().hasRealLimits() || !to.takesRequestsAt(address)) {
                 sendInOrder(to, arrive);
             } else if (isJoined() && cutMillis(to) == 0) {
                 // A gateway relies on its operations arriving at most once. The requests among workers may be repeated.
@@ -148,6 +160,11 @@ final class SimBus {
                     network.sendAtMostOnce(machine, to.machine, () -> to.time.deliver(arrive));
                 }
             }
+        }
+
+        private boolean isHeartbeat(Port to, String address) {
+            return address.equals(EventBusAddresses.HEARTBEATS)
+                    || address.equals(to.prefix + EventBusAddresses.HEARTBEAT_ENDPOINT);
         }
 
         private boolean hasLanes() {

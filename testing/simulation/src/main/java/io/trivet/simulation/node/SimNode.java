@@ -8,6 +8,7 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
+import io.trivet.membership.ProcessExit;
 import io.trivet.settings.Configuration;
 import io.trivet.simulation.run.SeededRandom;
 import io.trivet.simulation.workload.CheckingListener;
@@ -30,6 +31,9 @@ final class SimNode implements ClientGateway {
     private SimNodeProcess process;
     private boolean restored;
     private boolean hadTwoProcesses;
+    private boolean damaged;
+    private boolean crashesBeforeSettingAside;
+    private boolean keepsDamagedDatabase;
 
     /** The identities of the workers that existed at the restore. Only they remember the lost commits. */
     private List<UUID> witnesses = List.of();
@@ -78,7 +82,10 @@ final class SimNode implements ClientGateway {
         kill(cluster.profile().times().restartMillis());
     }
 
-    /** Only a second process or a restored database is a reason to exit. The operator refills a restored worker. */
+    /**
+     * Only a second process, a restored database or damage is a reason to exit. The operator refills a restored worker,
+     * and repairs a damaged database, so that two of them lose no write.
+     */
     void onExit(SimNodeProcess exiting, int code, String reason) {
         cluster.trace().add(() -> name + " exits: " + reason);
         if (exiting != process) {
@@ -88,9 +95,49 @@ final class SimNode implements ClientGateway {
         restart();
         if (restored) {
             replaceDisk();
+        } else if (damaged || keepsDamagedDatabase && code == ProcessExit.RESTART) {
+            damaged = false;
         } else if (!hadTwoProcesses || !reason.contains(RestoredDatabaseCheck.SECOND_PROCESS)) {
             cluster.invariants().report(name + " has exited with code " + code + ": " + reason);
         }
+    }
+
+    /** The worker notices the damage when it next connects. */
+    void damageDatabase() {
+        cluster.trace().add(() -> "the database of " + name + " is damaged");
+        damaged = true;
+        process.breakConnections();
+    }
+
+    boolean isDamaged() {
+        return damaged;
+    }
+
+    void crashBeforeSettingAside() {
+        crashesBeforeSettingAside = true;
+    }
+
+    /** After a crash, the damage may stay hidden, so that the worker serves again. */
+    void setDatabaseAside() {
+        if (crashesBeforeSettingAside) {
+            cluster.trace().add(() -> name + " crashes before it sets its database aside");
+            crashesBeforeSettingAside = false;
+            damaged = random.oneIn(2);
+            restart();
+            return;
+        }
+        DamagedWorkers.checkSettingAside(cluster, this);
+        replaceDisk();
+        damaged = false;
+        keepsDamagedDatabase = true;
+    }
+
+    boolean keepsDamagedDatabase() {
+        return keepsDamagedDatabase;
+    }
+
+    void deleteDamagedDatabase() {
+        keepsDamagedDatabase = false;
     }
 
     void replaceDisk() {

@@ -33,7 +33,10 @@ import java.util.stream.Stream;
 
 /** Gives one run of the real {@link Worker} its database and its lanes, as {@code WorkerServer} does in production. */
 final class SimWorkerMachine implements WorkerMachine {
+    private static final int MAX_SET_ASIDE_MILLIS = 3_000;
+
     private final TestedCluster cluster;
+    private final SimNode node;
     private final SimDatabase database;
     private final SimStoreOptions options;
     private final SimScheduler time;
@@ -47,6 +50,7 @@ final class SimWorkerMachine implements WorkerMachine {
         SimStoreOptions fenced =
                 SimStoreOptions.defaults(cluster.profile().shape().lanes());
         this.cluster = cluster;
+        this.node = node;
         this.options = node.locksDatabase() ? fenced.confirmingFromMemory() : fenced;
         this.database = node.database().orElseThrow();
         this.time = time;
@@ -57,6 +61,10 @@ final class SimWorkerMachine implements WorkerMachine {
     }
 
     void start(Worker worker) {
+        if (node.isDamaged()) {
+            worker.onStoreFailed(StoreException.damaged("it does not start"));
+            return;
+        }
         SimStore store = newStore(0);
         store.connect()
                 .compose(connected -> store.transaction(any -> recordStart()))
@@ -95,6 +103,9 @@ final class SimWorkerMachine implements WorkerMachine {
 
     @Override
     public Future<SimLaneStore> connect(Scheduler loop, int lane, DatabaseLineage known) {
+        if (node.isDamaged()) {
+            return Future.failedFuture(StoreException.damaged("its promises are lost"));
+        }
         SimLaneStore store = newStore(lane);
         return store.connect()
                 .compose(connected -> store.transaction(any -> database.lineage(database.node().nonce)))
@@ -106,6 +117,25 @@ final class SimWorkerMachine implements WorkerMachine {
 
     @Override
     public void rememberCluster(UUID id) {}
+
+    @Override
+    public Future<Optional<String>> checkRefill() {
+        return Future.succeededFuture(Optional.empty());
+    }
+
+    /** PostgreSQL needs some time to stop. The future never completes if the process crashes meanwhile. */
+    @Override
+    public Future<?> setDatabaseAside() {
+        return time.delay(main.random().nextInt(MAX_SET_ASIDE_MILLIS)).compose(stopped -> {
+            node.setDatabaseAside();
+            return time.delay(1);
+        });
+    }
+
+    @Override
+    public boolean keepsDamagedDatabase() {
+        return node.keepsDamagedDatabase();
+    }
 
     @Override
     public ConsensusListener observe(ConsensusListener events) {
