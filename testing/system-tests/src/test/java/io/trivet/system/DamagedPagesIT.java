@@ -1,5 +1,6 @@
 package io.trivet.system;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -133,6 +134,45 @@ class DamagedPagesIT {
         assertFalse(unreadable.isEmpty());
         unreadable.forEach(answer -> assertTrue(answer.content().contains("is damaged on its disk"), answer::toString));
         progress.log("Refilled w2, while w1 serves all but %d rows.", unreadable.size());
+    }
+
+    @Test
+    @Tag("not-short")
+    void aDamagedNodeRefillsItself() throws IOException {
+        w1.allowAutomaticRefill();
+        files.whileStopped(() -> {});
+        assertTrue(w1.awaitServing());
+        ScheduledFuture<?> writes = writer.scheduleWithFixedDelay(keys::writeSome, 0, 50, TimeUnit.MILLISECONDS);
+
+        files.whileRunning(() -> assertTrue(files.damageRandomPage("partitions", Kind.ZEROS)));
+        keys.assertAllRight();
+        w1.awaitAutomaticRefill();
+        awaitWarning(true);
+        progress.log("w1 has lost its promises while it ran, and has refilled itself.");
+
+        w1.stop();
+        w1.deleteWal();
+        w1.start();
+        assertTrue(w1.awaitExitForRefill().contains("an earlier database is still set aside"));
+        w1.deleteOldDatabases();
+        w1.start();
+        w1.awaitAutomaticRefill();
+        awaitWarning(true);
+        w1.deleteOldDatabases();
+        awaitWarning(false);
+        progress.log("w1 has lost its WAL while it was stopped, and has refilled itself.");
+
+        keys.assertAllRight();
+        assertFalse(writes.isDone(), "the writer has failed");
+        writes.cancel(false);
+        keys.assertNoRequestFailed();
+        assertEquals(List.of(), keys.badRowsOf("w1"));
+        progress.log("%s.", keys.summary());
+    }
+
+    private void awaitWarning(boolean isShown) {
+        nodes.get(2).awaitText("/v1/cluster", "w1 has set its damaged database aside", isShown);
+        w1.awaitText("/metrics", "trivet_store_set_aside{node=\"w1\"} 1", isShown);
     }
 
     @Test

@@ -59,10 +59,18 @@ public final class DataDirNode {
                 .put("MAP_VOTERS", "w1,w2,w3")
                 .put("MEMORY", "1GiB")
                 .put("PARTITIONS", 3)
+                .put("AUTO_REFILL", false)
                 .put("PURGE_AFTER", "1s")
                 // A leader's cache would hide the damage.
                 .put("WORKER_CACHE_SIZE", "0B");
         config = Files.writeString(home.resolve(address.name() + ".json"), settings.encode());
+    }
+
+    /** Takes effect at the next start. */
+    public void allowAutomaticRefill() throws IOException {
+        JsonObject settings = new JsonObject(Files.readString(config));
+        settings.remove("AUTO_REFILL");
+        Files.writeString(config, settings.encode());
     }
 
     public void start() throws IOException {
@@ -133,9 +141,33 @@ public final class DataDirNode {
     public void refill() throws IOException {
         stop();
         new HostShell(Map.of(), TIMEOUT).run(Installation.CURRENT.command(), "refill", "--yes", "--config=" + config);
-        new HostShell(Map.of(), TIMEOUT).run("sh", "-c", "rm -r \"$0\"/postgres-until-*", dataDir.toString());
+        deleteOldDatabases();
         start();
         assertTrue(awaitServing(), "The refilled node has exited; see " + log);
+    }
+
+    /** Acts as the supervisor of a node that sets its database aside, and waits for the end of the refill. */
+    public void awaitAutomaticRefill() throws IOException {
+        await("the exit", () -> !isAlive());
+        assertEquals(42, process.exitValue(), "the exit code; see " + log);
+        start();
+        assertTrue(awaitServing(), "The refilled node has exited; see " + log);
+    }
+
+    public void deleteOldDatabases() {
+        new HostShell(Map.of(), TIMEOUT).run("sh", "-c", "rm -r \"$0\"/postgres-until-*", dataDir.toString());
+    }
+
+    /** PostgreSQL cannot start afterwards. */
+    public void deleteWal() {
+        new HostShell(Map.of(), TIMEOUT).run("sh", "-c", "rm \"$0\"/0*", OwnPostgres.walDirectory(dataDir).toString());
+    }
+
+    public void awaitText(String path, String text, boolean isShown) {
+        await("'" + text + "' in " + path, () -> {
+            Answer answer = get(path);
+            return answer.status() == 200 && answer.content().contains(text) == isShown;
+        });
     }
 
     /** The status is 0 without a response. */

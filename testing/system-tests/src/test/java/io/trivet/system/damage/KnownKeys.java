@@ -213,6 +213,10 @@ public final class KnownKeys {
                         .size();
     }
 
+    public synchronized void assertNoRequestFailed() {
+        assertTrue(unconfirmed.isEmpty() && failedReads == 0, summary());
+    }
+
     public synchronized String summary() {
         return "%d confirmed writes and %d right reads. Excused: %d writes with an unknown outcome, %d repeated reads"
                 .formatted(writes, reads, unconfirmed.size(), failedReads);
