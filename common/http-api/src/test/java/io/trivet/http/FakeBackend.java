@@ -134,8 +134,8 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
 
     @Override
     public Report ready() {
-        return new Report(List.of(
-                new Check("map", ready ? Optional.empty() : Optional.of("No map has been seen yet."))));
+        return new Report(
+                List.of(new Check("map", ready ? Optional.empty() : Optional.of("No map has been seen yet."))));
     }
 
     @Override

@@ -47,7 +47,8 @@ record DamagedWorkers(NodeCluster cluster, SeededRandom random) {
         pass(LAG_GROWTH_MILLIS);
         cluster.startClients(random);
         // A worker without leaderships need not wait for a failover, so it decides soonest.
-        IntStream.range(0, cluster.map().partitions().size()).forEach(workers.get(0).process()::lead);
+        IntStream.range(0, cluster.map().partitions().size())
+                .forEach(workers.get(0).process()::lead);
         pass(TAKEOVER_MILLIS);
         return List.of(first, second);
     }

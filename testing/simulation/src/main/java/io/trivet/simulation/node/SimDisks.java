@@ -94,8 +94,9 @@ final class SimDisks {
         long readMillis = cluster.profile().settings().times().quorumTimeoutMillis();
         repairedAt.values().removeIf(time -> time < cluster.time().now() - readMillis);
         return repairedAt.keySet().stream()
-                .anyMatch(other ->
-                        other.worker != place.worker && other.partition == place.partition && other.key.equals(place.key));
+                .anyMatch(other -> other.worker != place.worker
+                        && other.partition == place.partition
+                        && other.key.equals(place.key));
     }
 
     /** A joining replica gets the rows of earlier epochs from its sync. */

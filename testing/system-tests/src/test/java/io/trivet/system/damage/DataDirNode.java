@@ -160,7 +160,12 @@ public final class DataDirNode {
 
     /** PostgreSQL cannot start afterwards. */
     public void deleteWal() {
-        new HostShell(Map.of(), TIMEOUT).run("sh", "-c", "rm \"$0\"/0*", OwnPostgres.walDirectory(dataDir).toString());
+        new HostShell(Map.of(), TIMEOUT)
+                .run(
+                        "sh",
+                        "-c",
+                        "rm \"$0\"/0*",
+                        OwnPostgres.walDirectory(dataDir).toString());
     }
 
     public void awaitText(String path, String text, boolean isShown) {

@@ -10,10 +10,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 
 /** Configures, starts and stops the fault server, which runs the commands behind the console's buttons. */
 public record FaultServerProcess(ClusterDirectory clusterDirectory, ClusterSpec spec) {
