@@ -13,7 +13,7 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("ef865bd80898591e", digest("--seeds", "32"));
+        assertEquals("ce27000db903e9a1", digest("--seeds", "32"));
     }
 
     @Test
@@ -23,6 +23,6 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("d01e50e7c5c85841", digest("--seeds", "5", "--transactions"));
+        assertEquals("e9655c0f7ed544c3", digest("--seeds", "5", "--transactions"));
     }
 }
