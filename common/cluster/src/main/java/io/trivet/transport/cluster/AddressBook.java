@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Remembers where the event bus of each session listens, also after Hazelcast has evicted that session. Use it only on
@@ -130,8 +129,10 @@ final class AddressBook {
     /** An endpoint's address names its session, and every node receives all topics. So this needs no network. */
     List<String> receiversOf(String address) {
         if (address.equals(EventBusAddresses.GREETINGS)) {
-            return Stream.concat(bySession.keySet().stream(), seeds.keySet().stream())
-                    .toList();
+            return List.copyOf(bySession.keySet());
+        }
+        if (address.startsWith(EventBusAddresses.SEED_GREETINGS_PREFIX)) {
+            return List.copyOf(seeds.keySet());
         }
         return EventBusAddresses.sessionOf(address)
                 .map(session -> bySession.containsKey(session) ? List.of(session) : List.<String>of())

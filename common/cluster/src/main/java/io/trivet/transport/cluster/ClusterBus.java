@@ -156,6 +156,7 @@ final class ClusterBus {
                         bus.consumer(topic, message -> inboxes.forEach(inbox -> deliver(inbox, message))));
         own.owner().setPeriodic(GREETING_MILLIS, timer -> greet());
         findSeeds(own);
+        bus.consumer(seedTopic(), this::onGreeting);
         return bus.consumer(EventBusAddresses.GREETINGS, this::onGreeting).completion();
     }
 
@@ -198,6 +199,13 @@ final class ClusterBus {
         book.update(listed, listener::mayReturn);
         BusGreeting own = new BusGreeting(listener.clusterId(), environment.session(), address());
         publish(EventBusAddresses.GREETINGS, own.encode());
+        if (!book.receiversOf(seedTopic()).isEmpty()) {
+            publish(seedTopic(), own.encode());
+        }
+    }
+
+    private String seedTopic() {
+        return EventBusAddresses.SEED_GREETINGS_PREFIX + environment.settings().name();
     }
 
     private void onGreeting(Message<Object> message) {

@@ -12,6 +12,7 @@ import java.util.Optional;
  * <caption>Addresses</caption>
  * <tr><td>{@code trivet.heartbeats}</td><td>published: {@link Heartbeat}</td></tr>
  * <tr><td>{@code trivet.greetings}</td><td>published: the port of each node's event bus</td></tr>
+ * <tr><td>{@code seeds.CLUSTER_NAME}</td><td>published to the seed nodes: the same greeting</td></tr>
  * <tr><td>{@code trivet.maps}</td><td>published: chosen cluster maps, whole or as diffs</td></tr>
  * <tr><td>{@code trivet.NODE.SESSION.ENDPOINT}</td><td>sent: message batches, to one RPC endpoint</td></tr>
  * <tr><td>{@code trivet.NODE.SESSION.heartbeat}</td><td>sent: {@link Heartbeat}s, to one session</td></tr>
@@ -25,6 +26,9 @@ public final class EventBusAddresses {
     public static final String HEARTBEATS = "trivet.heartbeats";
     public static final String MAPS = "trivet.maps";
     public static final String GREETINGS = "trivet.greetings";
+
+    /** The cluster's name follows. A copy of a cluster has the same id and seed nodes, but must not be admitted. */
+    public static final String SEED_GREETINGS_PREFIX = "seeds.";
 
     /** The RPC endpoint on a node's main event loop. That loop's gateway and the controller use it. */
     public static final String MAIN_ENDPOINT = "main";

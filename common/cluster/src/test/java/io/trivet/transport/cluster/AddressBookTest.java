@@ -59,13 +59,14 @@ final class AddressBookTest {
     @Test
     void aSeedGetsOnlyGreetings() {
         book.setSeeds(List.of(BUS));
-        List<String> greeted = book.receiversOf(EventBusAddresses.GREETINGS);
+        String topic = EventBusAddresses.SEED_GREETINGS_PREFIX + "test";
+        List<String> greeted = book.receiversOf(topic);
         assertEquals(
                 List.of(Optional.of(BUS)), greeted.stream().map(book::busOf).toList());
         assertEquals(List.of(), book.receiversOf(EventBusAddresses.MAPS));
 
         book.setSeeds(List.of());
-        assertEquals(List.of(), book.receiversOf(EventBusAddresses.GREETINGS));
+        assertEquals(List.of(), book.receiversOf(topic));
     }
 
     @Test

@@ -106,7 +106,13 @@ final class ClusterConnectionIT {
     private ClusterConnection connection(
             int number, String clusterName, int port, Optional<Integer> busPort, ClusterNetwork.Listener listener) {
         ClusterSettings settings = new ClusterSettings(
-                clusterName, "127.0.0.1", port, seedNodes, busPort, Duration.ofSeconds(5), ClusterTlsSettings.DEFAULT);
+                clusterName,
+                "127.0.0.1",
+                port,
+                List.copyOf(seedNodes),
+                busPort,
+                Duration.ofSeconds(5),
+                ClusterTlsSettings.DEFAULT);
         ClusterConnection connection = new ClusterConnection(local, "n" + number, settings);
         connections.put(connection, listener);
         return connection;
@@ -193,23 +199,32 @@ final class ClusterConnectionIT {
         awaitInCluster(() -> staying.splitMillis() > 0);
     }
 
-    /** Another CLUSTER_NAME keeps Hazelcast from introducing the returning node. */
     @Test
     void aNodeWithAMapAndANewAddressReachesAllNodesThroughOneSeed() throws Exception {
-        seedNodes.clear();
-        seedNodes.add(new HostPort("127.0.0.1", ClusterTestPorts.chooseWithBusPort()));
-        int otherPort = ClusterTestPorts.choose();
-        ClusterConnection seed = connection(0, "test", Optional.empty(), new RecordingListener().inCluster(1));
-        ClusterConnection other =
-                connection(1, "test", otherPort, Optional.of(0), new RecordingListener().inCluster(1));
+        int silentPort = ClusterTestPorts.chooseWithBusPort();
+        ClusterConnection seed =
+                connection(0, "test", Optional.of(silentPort + 100), new RecordingListener().inCluster(1));
+        ClusterConnection other = connection(1, new RecordingListener().inCluster(1));
         BlockingQueue<Buffer> news = subscribe(other, "news");
         startBoth(seed, other);
+
+        // The later nodes find the seed's bus port, but no Hazelcast.
+        seedNodes.clear();
+        seedNodes.add(new HostPort("127.0.0.1", silentPort));
+        int copyPort = ClusterTestPorts.chooseWithBusPort();
+        ClusterConnection copy =
+                connection(3, "copy", copyPort, Optional.empty(), new RecordingListener().inCluster(1));
+        await(start(copy));
+        awaitGreetings(copy, 12);
+        copy.publish("news", HELLO);
+        awaitGreetings(copy, 4);
+        assertTrue(news.isEmpty(), "a copy with another CLUSTER_NAME stays apart");
 
         int newPort = ClusterTestPorts.chooseWithBusPort();
         // This node gets another bus port, because its default one is taken.
         try (ServerSocket taken = new ServerSocket(newPort + 100, 1, InetAddress.getByName("127.0.0.1"))) {
             ClusterConnection returning = connection(
-                    2, "other", taken.getLocalPort() - 100, Optional.empty(), new RecordingListener().inCluster(1));
+                    2, "test", taken.getLocalPort() - 100, Optional.empty(), new RecordingListener().inCluster(1));
             await(returning.checkPorts());
             await(start(returning));
             awaitInCluster(() -> {
