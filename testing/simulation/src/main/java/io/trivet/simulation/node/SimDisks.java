@@ -20,8 +20,8 @@ import java.util.function.BiPredicate;
 
 /**
  * Loses, reverts and alters rows on all workers, including watermarks and the cluster map. It stays within the promise:
- * it damages a row only while all replicas have the key's latest write, and no read can still hold an earlier
- * damaged row of that key.
+ * it damages a row only while all replicas have the key's latest write. It also waits until no read can still hold an
+ * earlier damaged row of that key.
  */
 final class SimDisks {
 
