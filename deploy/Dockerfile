@@ -47,8 +47,8 @@ COPY --from=build /build/installation/ ./
 COPY --from=build /build/own/ ./
 COPY --from=build /build/container/ ./
 ENV PATH=/trivet/bin:$PATH POSTGRES_HOME=/trivet/postgres
-# With a class archive, every node starts faster.
-RUN trivet server --optimize && rm -rf /tmp/*
+# With a class archive, every node starts faster. The image also works without it.
+RUN trivet server --optimize; rm -rf /tmp/*
 # A node writes only to /tmp and to its DATA_DIR, such as /data.
 USER 10001:10001
 EXPOSE 8000 5701
