@@ -74,6 +74,7 @@ public abstract class QueryWatch<V> {
     }
 
     /** @param unregister keeps further requests away from this watch */
+    @SuppressWarnings("this-escape") // The loop reads only after the first request has arrived.
     protected QueryWatch(Services services, Caller first, Runnable unregister) {
         this.services = services;
         this.scheduler = services.scheduler();
