@@ -31,6 +31,8 @@ import org.junit.jupiter.api.Test;
 class PauseIT {
     private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(10);
     private static final int CLUSTER_PORT_OFFSET = 10_000;
+    private static final int BUS_PORT_OFFSET = 15_000;
+    private static final int PORT_SHIFT = 50;
 
     private static final List<Integer> PAUSE_SECONDS = TestRun.LONG ? List.of(1, 3, 5, 10, 30) : List.of(1, 10);
     private static final List<Integer> CONTROLLER_PAUSE_SECONDS = TestRun.LONG ? PAUSE_SECONDS : List.of(1);
@@ -82,8 +84,9 @@ class PauseIT {
     }
 
     /**
-     * The worker's only running seed is w1, so the other workers must learn the new address from w1. Another
-     * CLUSTER_NAME keeps Hazelcast from admitting the worker once it has replaced its oldest member.
+     * The worker's only running seed is w1, so the other workers must learn the new address from w1. Hazelcast must not
+     * admit the worker once it has replaced its oldest member. So the worker's seeds name ports without Hazelcast,
+     * and its BUS_PORT is shifted by as much, so that it still finds their event buses.
      */
     private void restartWithNewAddress(String name) {
         LocalTestCluster cluster = fixture.cluster();
@@ -91,9 +94,10 @@ class PauseIT {
         List<NodeUnderTest> others =
                 cluster.workers().stream().filter(node -> !node.equals(worker)).toList();
         List<String> seeds = Stream.of("c1", "w1")
-                .map(seed -> "127.0.0.1:" + (cluster.node(seed).port() + CLUSTER_PORT_OFFSET))
+                .map(seed -> "127.0.0.1:" + (cluster.node(seed).port() + CLUSTER_PORT_OFFSET - PORT_SHIFT))
                 .toList();
-        JsonObject settings = JsonObject.of("CLUSTER_HOST", "127.0.0.2", "SEED_NODES", seeds, "CLUSTER_NAME", "other");
+        int busPort = worker.port() + BUS_PORT_OFFSET + PORT_SHIFT;
+        JsonObject settings = JsonObject.of("CLUSTER_HOST", "127.0.0.2", "SEED_NODES", seeds, "BUS_PORT", busPort);
         LocalCliDriver.addSettings(cluster.data(), JsonObject.of(name, settings));
         HttpAccess access =
                 LocalCluster.findAccess(cluster.data(), worker.port()).orElse(HttpAccess.PLAIN);
