@@ -4,6 +4,7 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.topology.RoundTrips;
 import io.vertx.core.Future;
 import java.util.HashMap;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -27,6 +28,7 @@ public final class ReplicaLatency {
     private final Map<Integer, Responder> responders = new HashMap<>();
     private Window current = new Window(Long.MIN_VALUE / 2);
     private Window previous = current;
+    private int slowestWorker;
     private long lastAnsweredRequestSentAt = Long.MIN_VALUE;
     private long lastWriteSentAt;
     private long writeWaitStart;
@@ -34,12 +36,16 @@ public final class ReplicaLatency {
 
     private static final class Window {
         private final long start;
-        private long millis;
-        private int responses;
+        private final LongSummaryStatistics all = new LongSummaryStatistics();
+        private final Map<Integer, LongSummaryStatistics> byWorker = new HashMap<>();
         private long longestWriteWait;
 
         Window(long start) {
             this.start = start;
+        }
+
+        LongSummaryStatistics of(int worker) {
+            return byWorker.computeIfAbsent(worker, first -> new LongSummaryStatistics());
         }
     }
 
@@ -76,8 +82,10 @@ public final class ReplicaLatency {
             return;
         }
         // Distance is not load.
-        current.millis += Math.max(0, now - sentAt - roundTrips.get().millisTo(worker));
-        current.responses++;
+        long millis = Math.max(0, now - sentAt - roundTrips.get().millisTo(worker));
+        current.all.accept(millis);
+        current.of(worker).accept(millis);
+        slowestWorker = meanMillis(worker) >= meanMillis(slowestWorker) ? worker : slowestWorker;
         if (request instanceof ReplicaRequest.Write) {
             current.longestWriteWait = Math.max(current.longestWriteWait, writeWaitMillis(now));
             writeWaitStart = now;
@@ -100,11 +108,28 @@ public final class ReplicaLatency {
         return responders.containsKey(worker) ? responders.get(worker).responses : 0;
     }
 
-    /** Returns the time within which a healthy replica responds at the current load. It is 0 on an idle cluster. */
+    /**
+     * Returns the time within which a healthy replica responds at the current load. It is 0 on an idle cluster. The
+     * slowest worker counts only if no other has answered. Otherwise it would raise the limits that bypass it.
+     */
     public long expectedMillis() {
         advance();
-        long mean = (current.millis + previous.millis) / Math.max(1, current.responses + previous.responses);
+        long samples = current.all.getCount() + previous.all.getCount() - samples(slowestWorker);
+        long millis = current.all.getSum() + previous.all.getSum() - totalMillis(slowestWorker);
+        long mean = samples > 0 ? millis / samples : meanMillis(slowestWorker);
         return Math.min(MAX_EXPECTED_MILLIS, MEAN_MULTIPLIER * mean);
+    }
+
+    private long meanMillis(int worker) {
+        return totalMillis(worker) / Math.max(1, samples(worker));
+    }
+
+    private long totalMillis(int worker) {
+        return current.of(worker).getSum() + previous.of(worker).getSum();
+    }
+
+    private long samples(int worker) {
+        return current.of(worker).getCount() + previous.of(worker).getCount();
     }
 
     /**

@@ -28,11 +28,31 @@ class ReplicaLatencyTest {
     void expectedLatencyFollowsRecentResponses() {
         write(1, 100);
         write(2, 300);
+        write(3, 300);
         scheduler.advance(1_500);
         assertEquals(1_000, latency.expectedMillis());
 
         scheduler.advance(1_000);
         assertEquals(0, latency.expectedMillis());
+    }
+
+    @Test
+    void oneSlowReplicaIsNotLoad() {
+        for (int round = 0; round < 5; round++) {
+            write(1, 400);
+            write(2, 2);
+            scheduler.advance(400);
+        }
+
+        assertEquals(10, latency.expectedMillis());
+    }
+
+    @Test
+    void theOnlyReplicaThatAnswersShowsTheLoad() {
+        write(1, 100);
+        scheduler.advance(100);
+
+        assertEquals(500, latency.expectedMillis());
     }
 
     @Test
@@ -55,6 +75,7 @@ class ReplicaLatencyTest {
         }
         assertEquals(10, latency.expectedMillis());
 
+        scheduler.advance(2_000);
         write(1, 300);
         scheduler.advance(300);
         assertTrue(latency.expectedMillis() > 10, "its later responses count again");
