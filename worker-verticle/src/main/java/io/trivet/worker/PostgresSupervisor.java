@@ -24,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -156,6 +157,8 @@ final class PostgresSupervisor {
         Map<String, String> sized = new HashMap<>(settings);
         long freeDisk = dataDir.toFile().getUsableSpace();
         sized.put("max_wal_size", PostgresSizes.maxWalSize(0, freeDisk));
+        // With equal pauses, servers that start together would always vacuum together, and so slow every quorum.
+        sized.put("autovacuum_naptime", ThreadLocalRandom.current().nextInt(50, 70) + "s");
         memory.ifPresent(bytes -> sized.putAll(PostgresSizes.settings(bytes, freeDisk)));
         binaries = postgres.orElseThrow().start(sized);
         binariesModifiedAt = binaries.modifiedAt();
