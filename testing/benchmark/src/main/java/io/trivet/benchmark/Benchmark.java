@@ -96,7 +96,7 @@ final class Benchmark {
         int port = options.location().port();
         systems.startIfNeeded(subjects, Subject.OF_ETCD, () -> new EtcdSystem(context, RaftProcess.DEFAULT_NODES));
         systems.startIfNeeded(subjects, List.of(Subject.CONSUL), () -> new ConsulSystem(context));
-        systems.startIfNeeded(subjects, Subject.OF_TRIVET, () -> ThreeNodeTrivet.start(context, port));
+        systems.startIfNeeded(subjects, Subject.OF_TRIVET, () -> ThreeNodeTrivet.start(context, port, besideJson("-logs")));
         systems.startIfNeeded(
                 subjects,
                 List.of(Subject.TRIVET_LOCAL),
@@ -127,9 +127,12 @@ final class Benchmark {
         if (!results.all().isEmpty()) {
             terminal.println("\n" + new TextResults(results).text());
             write(options.json(), new JsonResults(results).json().encodePrettily() + "\n");
-            Path chart = Path.of(options.json().toString().replaceFirst("\\.json$", "") + ".svg");
-            write(chart, new ComparisonChart(results).svg());
+            write(besideJson(".svg"), new ComparisonChart(results).svg());
         }
+    }
+
+    private Path besideJson(String ending) {
+        return Path.of(options.json().toString().replaceFirst("\\.json$", "") + ending);
     }
 
     private void write(Path file, String text) {

@@ -101,7 +101,8 @@ final class BenchmarkOptions {
     @Option(
             names = "--json",
             paramLabel = "FILE",
-            description = "All rounds, with an SVG chart beside them (default: testing/benchmark/target/bench.json).")
+            description = "All rounds, with an SVG chart and the nodes' logs beside them (default:"
+                    + " testing/benchmark/target/bench.json).")
     private Path json = Checkout.ROOT.resolve("testing/benchmark/target/bench.json");
 
     @Mixin

@@ -23,6 +23,8 @@ public final class ThreeNodeTrivet extends TrivetSystem {
     private static final int CLUSTER_PORT_OFFSET = 50;
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
+    private static final String GC_LOG = "-Xlog:gc:stdout:utctime";
+
     /** By default, each node would start event loops for all cores of the shared machine. */
     private static final int EVENT_LOOPS = Math.max(1, 2 * Runtime.getRuntime().availableProcessors() / NODES);
 
@@ -32,10 +34,11 @@ public final class ThreeNodeTrivet extends TrivetSystem {
         super(context, port, NODES);
     }
 
-    public static ThreeNodeTrivet start(BenchmarkContext context, int port) {
+    /** @param logs gets each node's log, with its garbage collections. The logs explain failovers and slow rounds. */
+    public static ThreeNodeTrivet start(BenchmarkContext context, int port, Path logs) {
         ThreeNodeTrivet trivet = new ThreeNodeTrivet(context, port);
         try {
-            trivet.startNodes();
+            trivet.startNodes(logs);
             return trivet;
         } catch (RuntimeException e) {
             trivet.close();
@@ -43,24 +46,25 @@ public final class ThreeNodeTrivet extends TrivetSystem {
         }
     }
 
-    private void startNodes() {
-        Path log = context.directory().resolve("trivet.log");
+    private void startNodes(Path logs) {
         try {
+            Files.createDirectories(logs);
             // Otherwise a node would create its class archive during the measurement.
             ExternalTool.firstLine(List.of(Checkout.PROGRAM, "server", "--optimize"));
             for (int number = 1; number <= NODES; number++) {
                 LocalPorts.checkFree(port + number, name(number), "Choose another --port.", context.cancellation());
                 ProcessBuilder builder = new ProcessBuilder(Checkout.PROGRAM, "server", "--event-loops=" + EVENT_LOOPS)
                         .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+                        .redirectOutput(logs.resolve(name(number) + ".log").toFile());
                 builder.environment().putAll(settings(number));
+                builder.environment().merge("JAVA_OPTS", GC_LOG, (own, gc) -> own + " " + gc);
                 nodes.add(new ProcessControl(builder.start().pid(), "trivet"));
             }
             // A list succeeds only if every partition has a leader.
             if (!context.awaitReady(workerPorts(), "/health/ready", TIMEOUT)
                     || !context.awaitReady(workerPorts(), "/v1/kv", TIMEOUT)) {
                 throw new UserError(
-                        "Trivet was not ready within " + TIMEOUT.toSeconds() + " s:\n" + Files.readString(log));
+                        "Trivet was not ready within " + TIMEOUT.toSeconds() + " s. See the logs in " + logs + ".");
             }
         } catch (IOException e) {
             throw new UserError("Cannot start Trivet (" + e + ").");
