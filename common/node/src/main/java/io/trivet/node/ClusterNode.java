@@ -112,24 +112,20 @@ public final class ClusterNode {
 
     /** Creates a gateway, and keeps it informed of maps and leaders. Call this on the endpoint's loop. */
     public Gateway openGateway(NodeLoop loop, RpcEndpoint own) {
-        Gateway gateway = createGateway(loop, own);
+        // Idempotency keys must be unique but not secret, so a fast generator is enough.
+        SplittableRandom random = new SplittableRandom(loop.random().nextLong());
+        Gateway gateway = new Gateway(
+                random.nextInt(),
+                settings.gateway(),
+                loop,
+                random::nextLong,
+                new RpcWorkerClient(own, loop, membership.directory(), view, MAP_TIMEOUT_MILLIS));
         if (loop == membership.loop()) {
             inform(gateway, Runnable::run);
         } else {
             membership.loop().execute(() -> inform(gateway, loop));
         }
         return gateway;
-    }
-
-    private Gateway createGateway(NodeLoop loop, RpcEndpoint own) {
-        // Idempotency keys must be unique but not secret, so a fast generator is enough.
-        SplittableRandom random = new SplittableRandom(loop.random().nextLong());
-        return new Gateway(
-                random.nextInt(),
-                settings.gateway(),
-                loop,
-                random::nextLong,
-                new RpcWorkerClient(own, loop, membership.directory(), view, MAP_TIMEOUT_MILLIS));
     }
 
     private void inform(Gateway gateway, Executor loop) {

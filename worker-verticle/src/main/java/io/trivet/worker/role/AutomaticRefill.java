@@ -25,6 +25,9 @@ final class AutomaticRefill {
 
     private static final long ROUND_MILLIS = 1_000;
 
+    /** It matters only whether a node answers, so the request names a database that does not exist. */
+    private static final RpcRequest.GetLineage ANY_LINEAGE = new RpcRequest.GetLineage(new UUID(0, 0));
+
     private final ClusterNode node;
     private final ClusterMembership membership;
     private final String name;
@@ -48,9 +51,7 @@ final class AutomaticRefill {
         Set<String> answered = new HashSet<>();
         for (NodeInfo other : membership.nodeList().liveNodes()) {
             String address = other.address(EventBusAddresses.MAIN_ENDPOINT);
-            node.endpoint()
-                    .send(address, new RpcRequest.GetLineage(new UUID(0, 0)), ROUND_MILLIS)
-                    .onSuccess(any -> answered.add(other.session()));
+            node.endpoint().send(address, ANY_LINEAGE, ROUND_MILLIS).onSuccess(any -> answered.add(other.session()));
         }
         membership.loop().schedule(ROUND_MILLIS, () -> decide(clusterId, answered));
     }
