@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
@@ -60,7 +61,7 @@ class ReconnectIT {
         List<String> urls =
                 all.stream().map(node -> "http://127.0.0.1:" + node.port()).toList();
         TrivetClient client = TrivetClient.create(fixture.loop().vertx(), new TrivetClientOptions().setAddresses(urls));
-        client.watch("round").await().handler(event -> watched.add(event.key()));
+        client.watch("round").await().handler(event -> Optional.ofNullable(event.key()).ifPresent(watched::add));
         awaitServed("No fault", all);
 
         if (!TestRun.SHORT) {

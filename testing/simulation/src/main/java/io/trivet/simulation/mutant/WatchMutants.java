@@ -74,6 +74,10 @@ final class WatchMutants {
                     Scenario.DROPPED_WRITE_AFTER_SCAN,
                     in("WatchFeed").remove("|| !entry.buffer.reaches(scan.start)")),
             Mutant.of(
+                    "a watch asks one leader for keys outside a group",
+                    200,
+                    in("WatchScope").replace("filter.prefix().array()", "(filter.prefix() + \"/@g/\").getBytes()")),
+            Mutant.of(
                     "expiries from before a watch are not loaded",
                     200,
                     in("ExpirySchedule").replace("unloaded.plus(added)", "unloaded")),
