@@ -96,7 +96,8 @@ final class Benchmark {
         int port = options.location().port();
         systems.startIfNeeded(subjects, Subject.OF_ETCD, () -> new EtcdSystem(context, RaftProcess.DEFAULT_NODES));
         systems.startIfNeeded(subjects, List.of(Subject.CONSUL), () -> new ConsulSystem(context));
-        systems.startIfNeeded(subjects, Subject.OF_TRIVET, () -> ThreeNodeTrivet.start(context, port, besideJson("-logs")));
+        systems.startIfNeeded(
+                subjects, Subject.OF_TRIVET, () -> ThreeNodeTrivet.start(context, port, besideJson("-logs")));
         systems.startIfNeeded(
                 subjects,
                 List.of(Subject.TRIVET_LOCAL),

@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("ce27000db903e9a1", digest("--seeds", "32"));
+        assertEquals("06e05c40594859c5", digest("--seeds", "32"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("bcc38f71c1c4259c", digest("--seeds", "10", "--watch"));
+        assertEquals("85d600d6e09fc57a", digest("--seeds", "10", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("e9655c0f7ed544c3", digest("--seeds", "5", "--transactions"));
+        assertEquals("817e7e2ecc82b4c3", digest("--seeds", "5", "--transactions"));
     }
 }

@@ -61,7 +61,9 @@ class ReconnectIT {
         List<String> urls =
                 all.stream().map(node -> "http://127.0.0.1:" + node.port()).toList();
         TrivetClient client = TrivetClient.create(fixture.loop().vertx(), new TrivetClientOptions().setAddresses(urls));
-        client.watch("round").await().handler(event -> Optional.ofNullable(event.key()).ifPresent(watched::add));
+        client.watch("round")
+                .await()
+                .handler(event -> Optional.ofNullable(event.key()).ifPresent(watched::add));
         awaitServed("No fault", all);
 
         if (!TestRun.SHORT) {
