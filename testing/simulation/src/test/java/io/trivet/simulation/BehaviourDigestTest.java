@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("06e05c40594859c5", digest("--seeds", "32"));
+        assertEquals("fb61814f650320bf", digest("--seeds", "32"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("85d600d6e09fc57a", digest("--seeds", "10", "--watch"));
+        assertEquals("356f1fb3369ce416", digest("--seeds", "10", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("817e7e2ecc82b4c3", digest("--seeds", "5", "--transactions"));
+        assertEquals("656f2df14f1b2ac6", digest("--seeds", "5", "--transactions"));
     }
 }

@@ -109,6 +109,11 @@ final class LaneReplicaClient implements ReplicaClient {
     }
 
     @Override
+    public long bypassTimeoutMillis() {
+        return latency.expectedWithoutSlowestMillis();
+    }
+
+    @Override
     public long responsesFrom(int worker) {
         return latency.responsesFrom(worker);
     }

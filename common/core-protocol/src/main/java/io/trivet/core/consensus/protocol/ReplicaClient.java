@@ -20,6 +20,11 @@ public interface ReplicaClient {
         return 0;
     }
 
+    /** Like {@link #adaptiveTimeoutMillis}, but one slow worker does not raise the result. */
+    default long bypassTimeoutMillis() {
+        return 0;
+    }
+
     /** Returns a number that grows with each response of this worker. */
     default long responsesFrom(int worker) {
         return 0;

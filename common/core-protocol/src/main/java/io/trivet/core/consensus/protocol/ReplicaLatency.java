@@ -108,16 +108,23 @@ public final class ReplicaLatency {
         return responders.containsKey(worker) ? responders.get(worker).responses : 0;
     }
 
-    /**
-     * Returns the time within which a healthy replica responds at the current load. It is 0 on an idle cluster. The
-     * slowest worker counts only if no other has answered. Otherwise it would raise the limits that bypass it.
-     */
+    /** Returns the time within which a healthy replica responds at the current load. It is 0 on an idle cluster. */
     public long expectedMillis() {
+        advance();
+        long samples = current.all.getCount() + previous.all.getCount();
+        return limitFor(current.all.getSum() + previous.all.getSum(), samples);
+    }
+
+    /** Like {@link #expectedMillis}, but the slowest worker counts only if no other worker has answered. */
+    public long expectedWithoutSlowestMillis() {
         advance();
         long samples = current.all.getCount() + previous.all.getCount() - samples(slowestWorker);
         long millis = current.all.getSum() + previous.all.getSum() - totalMillis(slowestWorker);
-        long mean = samples > 0 ? millis / samples : meanMillis(slowestWorker);
-        return Math.min(MAX_EXPECTED_MILLIS, MEAN_MULTIPLIER * mean);
+        return samples > 0 ? limitFor(millis, samples) : expectedMillis();
+    }
+
+    private static long limitFor(long totalMillis, long samples) {
+        return Math.min(MAX_EXPECTED_MILLIS, MEAN_MULTIPLIER * (totalMillis / Math.max(1, samples)));
     }
 
     private long meanMillis(int worker) {

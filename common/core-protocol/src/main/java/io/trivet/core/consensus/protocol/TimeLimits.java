@@ -47,7 +47,7 @@ public record TimeLimits(ConsensusSettings.Times times, ReplicaClient client) {
 
     /** Returns how long a leader waits for its preferred witness before it asks the other voters. */
     public long hedgeMillis() {
-        return withDistance(atCurrentLoad(times.hedgeMillis()));
+        return withDistance(untilBypass(times.hedgeMillis()));
     }
 
     /** Returns how long an election waits for promises, or a leader pauses to renew or transfer its ballot. */
@@ -62,7 +62,8 @@ public record TimeLimits(ConsensusSettings.Times times, ReplicaClient client) {
 
     /** Returns how long a suspected leader may answer nothing at all before a failover replaces it. */
     public long silentLeaderMillis(int leader) {
-        return quickResponseMillis() + BURST_ROUND_TRIPS * roundTrips().millisTo(leader);
+        long burstMillis = BURST_ROUND_TRIPS * roundTrips().millisTo(leader);
+        return withDistance(untilBypass(times.quickResponseMillis())) + burstMillis;
     }
 
     /** Returns how long a suspected leader that still answers may take to prove that it leads. */
@@ -72,7 +73,7 @@ public record TimeLimits(ConsensusSettings.Times times, ReplicaClient client) {
 
     /** Returns when an unanswered probe is resent. The second probe must arrive within {@link #silentLeaderMillis}. */
     public long probeResendMillis() {
-        return atCurrentLoad(times.quickResponseMillis()) / 2;
+        return untilBypass(times.quickResponseMillis()) / 2;
     }
 
     /** Returns how long an operation waits for an intent. A longer wait would make its gateway start a failover. */
@@ -111,6 +112,11 @@ public record TimeLimits(ConsensusSettings.Times times, ReplicaClient client) {
 
     private long atCurrentLoad(long idleMillis) {
         return Math.max(idleMillis, client.adaptiveTimeoutMillis());
+    }
+
+    /** A slow worker must not raise the limits after which the others bypass or replace that worker. */
+    private long untilBypass(long idleMillis) {
+        return Math.max(idleMillis, client.bypassTimeoutMillis());
     }
 
     private RoundTrips roundTrips() {

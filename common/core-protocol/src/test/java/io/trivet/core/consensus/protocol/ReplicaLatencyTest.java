@@ -28,7 +28,6 @@ class ReplicaLatencyTest {
     void expectedLatencyFollowsRecentResponses() {
         write(1, 100);
         write(2, 300);
-        write(3, 300);
         scheduler.advance(1_500);
         assertEquals(1_000, latency.expectedMillis());
 
@@ -37,14 +36,15 @@ class ReplicaLatencyTest {
     }
 
     @Test
-    void oneSlowReplicaIsNotLoad() {
+    void oneSlowReplicaDoesNotDelayItsOwnBypass() {
         for (int round = 0; round < 5; round++) {
             write(1, 400);
             write(2, 2);
             scheduler.advance(400);
         }
 
-        assertEquals(10, latency.expectedMillis());
+        assertEquals(10, latency.expectedWithoutSlowestMillis());
+        assertTrue(latency.expectedMillis() > 400, "repairs and purges must still wait for that replica");
     }
 
     @Test
@@ -52,7 +52,7 @@ class ReplicaLatencyTest {
         write(1, 100);
         scheduler.advance(100);
 
-        assertEquals(500, latency.expectedMillis());
+        assertEquals(500, latency.expectedWithoutSlowestMillis());
     }
 
     @Test
@@ -75,7 +75,6 @@ class ReplicaLatencyTest {
         }
         assertEquals(10, latency.expectedMillis());
 
-        scheduler.advance(2_000);
         write(1, 300);
         scheduler.advance(300);
         assertTrue(latency.expectedMillis() > 10, "its later responses count again");

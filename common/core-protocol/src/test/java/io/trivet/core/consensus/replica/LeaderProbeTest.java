@@ -34,8 +34,8 @@ class LeaderProbeTest {
         }
 
         @Override
-        public long adaptiveTimeoutMillis() {
-            return adaptiveTimeoutMillis;
+        public long bypassTimeoutMillis() {
+            return bypassTimeoutMillis;
         }
 
         @Override
@@ -45,7 +45,7 @@ class LeaderProbeTest {
     };
     private boolean unreachable;
     private long otherResponses;
-    private long adaptiveTimeoutMillis;
+    private long bypassTimeoutMillis;
 
     private Future<Boolean> startProbe() {
         return new LeaderProbe(
@@ -135,7 +135,7 @@ class LeaderProbeTest {
 
     @Test
     void aLeaderGetsMoreTimeWhileAllReplicasAreSlow() {
-        adaptiveTimeoutMillis = 8 * TIMEOUT_MILLIS;
+        bypassTimeoutMillis = 8 * TIMEOUT_MILLIS;
         Future<Boolean> probe = startProbe();
         scheduler.advance(7 * TIMEOUT_MILLIS);
         assertFalse(probe.isComplete());
