@@ -85,8 +85,8 @@ class PauseIT {
 
     /**
      * The worker's only running seed is w1, so the other workers must learn the new address from w1. Hazelcast must not
-     * admit the worker once it has replaced its oldest member. So the worker's seeds name ports without Hazelcast,
-     * and its BUS_PORT is shifted by as much, so that it still finds their event buses.
+     * admit the worker, even after the paused node's eviction. So the worker's seeds name ports without Hazelcast.
+     * The worker's BUS_PORT is shifted by as much, so that the worker still finds their event buses.
      */
     private void restartWithNewAddress(String name) {
         LocalTestCluster cluster = fixture.cluster();
