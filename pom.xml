@@ -6,7 +6,7 @@
 
   <groupId>io.trivet</groupId>
   <artifactId>trivet</artifactId>
-  <version>1.3.0-SNAPSHOT</version>
+  <version>1.3.0</version>
   <packaging>pom</packaging>
   <name>Trivet</name>
   <description>A fault-tolerant distributed key-value store on Vert.x</description>
@@ -147,7 +147,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed timestamp makes the archives reproducible. -->
-    <project.build.outputTimestamp>2027-01-01T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-04T00:00:00Z</project.build.outputTimestamp>
   </properties>
 
   <dependencyManagement>

@@ -610,7 +610,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: operator
-          image: "trivet:1.3.0-SNAPSHOT"
+          image: "trivet:1.3.0"
           imagePullPolicy: IfNotPresent
           args:
             - operator

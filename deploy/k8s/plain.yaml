@@ -110,7 +110,7 @@ spec:
   template:
     metadata:
       annotations:
-        trivet.io/spec-hash: "7ce197f6-df09-3e4a-bb6e-6adbdd070e65"
+        trivet.io/spec-hash: "ea2d4b13-c7d7-3388-b591-85866b917cff"
         trivet.io/zone: "default"
       labels:
         app.kubernetes.io/component: "worker"
@@ -197,7 +197,7 @@ spec:
               optional: true
         - name: "TRIVET_REPLACE_AFTER"
           value: "45s"
-        image: "trivet:1.3.0-SNAPSHOT"
+        image: "trivet:1.3.0"
         imagePullPolicy: "IfNotPresent"
         lifecycle:
           preStop:
