@@ -86,7 +86,8 @@ public record Installation(Path directory) {
                     "TRIVET_CACERT", cluster.data().resolve("certs/ca.crt").toString());
         });
         return new HostShell(environment, COMMAND_TIMEOUT)
-                .run(Stream.concat(Stream.of(command()), Stream.of(arguments)).toList());
+                .run(Stream.concat(Stream.of(command()), Stream.of(arguments)).toList())
+                .replaceFirst("Picked up JAVA_TOOL_OPTIONS: .*\n", "");
     }
 
     public List<String> launcher() {
