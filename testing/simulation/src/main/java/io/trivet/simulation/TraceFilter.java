@@ -12,10 +12,13 @@ import java.util.regex.Pattern;
  * about no partition, such as faults.
  */
 final class TraceFilter {
-    private static final Pattern REGISTER = Pattern.compile("\\bp(-?\\d+)/(\\w+)");
-    private static final Pattern KEY = Pattern.compile("\\bkey[ =](\\w+)");
+    /** Keys look like {@code k3}, {@code k/e/4} or {@code k/@g/2}. */
+    private static final String KEY_NAME = "([\\w/@]+)";
+
+    private static final Pattern REGISTER = Pattern.compile("\\bp(-?\\d+)/" + KEY_NAME);
+    private static final Pattern KEY = Pattern.compile("\\bkey[ =]" + KEY_NAME);
     private static final Pattern PARTITION = Pattern.compile("(?:\\bp|partition=)(-?\\d+)\\b");
-    private static final Pattern ANY_KEY = Pattern.compile("\\bk\\d+\\b");
+    private static final Pattern ANY_KEY = Pattern.compile("\\bk(/@?\\w+/)?\\d+\\b");
     private static final Pattern CLIENT = Pattern.compile("\\bclient (\\d+) (at|receives)\\b");
 
     /** A disconnected lane repeats this line constantly. */
