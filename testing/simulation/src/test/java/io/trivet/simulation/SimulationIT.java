@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs a few hundred fixed seeds. Use testing/simulate to try new ones. */
 final class SimulationIT {
-    private static final int SEEDS = 120;
+    /** The rarest of the required events is a restored database, which first occurs after more than 120 seeds. */
+    private static final int SEEDS = 200;
 
     private static final RunCounters TOTAL = new RunCounters();
     private static final List<String> VIOLATIONS = new ArrayList<>();
