@@ -19,9 +19,10 @@ public final class LivenessPoller implements AutoCloseable {
     private final AtomicLong heap = new AtomicLong();
     private final AtomicLong retained = new AtomicLong();
     private final AtomicLong budget = new AtomicLong();
+    private final long timer;
 
     public LivenessPoller(List<NodeUnderTest> nodes) {
-        loop.vertx().setPeriodic(1, EVERY_MILLIS, tick -> nodes.forEach(this::poll));
+        timer = loop.vertx().setPeriodic(1, EVERY_MILLIS, tick -> nodes.forEach(this::poll));
     }
 
     private void poll(NodeUnderTest node) {
@@ -60,6 +61,8 @@ public final class LivenessPoller implements AutoCloseable {
 
     @Override
     public void close() {
+        // Otherwise the timer can fire after the HTTP client has closed.
+        loop.vertx().cancelTimer(timer);
         loop.close();
     }
 }
