@@ -8,6 +8,7 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.WriteReply;
 import io.trivet.core.history.HistoryRule;
 import io.trivet.core.history.HistoryRules;
 import io.trivet.core.routing.GatewayRequest;
@@ -22,9 +23,13 @@ import java.util.function.LongSupplier;
 /** Keeps the history rules in an internal key, and makes all partitions follow them. */
 public record HistoryRuleStore(Function<GatewayRequest, Future<GatewayResult>> gateway) {
     private static final Bytes KEY = SitePlan.reservedKey("history");
+    private static final String UNAVAILABLE = "The rules are unavailable.";
 
     /** The rules, and the condition that holds until somebody changes them. */
     public record Stored(HistoryRules rules, Precondition unchanged) {}
+
+    /** Somebody else has changed the rules since they were read. Nothing was stored. */
+    public static final class ConflictException extends RuntimeException {}
 
     /** Fails with an {@link UnavailableException}. */
     public Future<Stored> read() {
@@ -43,7 +48,8 @@ public record HistoryRuleStore(Function<GatewayRequest, Future<GatewayResult>> g
 
     /**
      * Succeeds once no leader can write without these rules. After a failure, only some partitions may follow them. The
-     * stored rules never promise more than the partitions do (H2), so you can simply repeat the change.
+     * stored rules never promise more than the partitions do (H2), so you can simply repeat the change. The result may
+     * include later changes by others.
      */
     public Future<HistoryRules> replace(
             Stored before, List<HistoryRule> rules, PartitionMetadataUpdate partitions, LongSupplier millisLeft) {
@@ -54,25 +60,48 @@ public record HistoryRuleStore(Function<GatewayRequest, Future<GatewayResult>> g
                 .map(rule -> rule.announcedAt(clock.wallClockMillis()))
                 .toList();
         return store(new HistoryRules(version, announced), before.unchanged)
-                .compose(pending -> partitions
-                        .run(new BackupRequest.Step.InstallHistoryRules(pending.rules), millisLeft.getAsLong())
-                        .map(pending))
+                .compose(pending -> enforce(pending, partitions, millisLeft));
+    }
+
+    private Future<HistoryRules> enforce(Stored pending, PartitionMetadataUpdate partitions, LongSupplier millisLeft) {
+        long version = pending.rules.version();
+        return partitions
+                .run(new BackupRequest.Step.InstallHistoryRules(pending.rules), millisLeft.getAsLong())
                 .compose(installed -> {
-                    List<HistoryRule> enforced = rules.stream()
-                            .map(rule -> rule.enforcedAt(clock.wallClockMillis()))
+                    List<HistoryRule> enforced = pending.rules.all().stream()
+                            .map(rule -> rule.enforcedAt(partitions.scheduler().wallClockMillis()))
                             .toList();
-                    return store(new HistoryRules(version, enforced), installed.unchanged);
+                    return store(new HistoryRules(version, enforced), pending.unchanged);
                 })
-                .map(Stored::rules);
+                .map(Stored::rules)
+                .recover(cause -> cause instanceof ConflictException
+                        ? enforceNewerThan(version, partitions, millisLeft)
+                        : Future.failedFuture(cause));
+    }
+
+    /** Newer rules build on ours, so we finish them. Changes that start over could keep interrupting each other. */
+    private Future<HistoryRules> enforceNewerThan(
+            long version, PartitionMetadataUpdate partitions, LongSupplier millisLeft) {
+        // Only the last step keeps the version. So if it is still ours, somebody has finished our change.
+        return read().recover(cause -> Future.failedFuture(UNAVAILABLE))
+                .compose(now -> now.rules.version() == version
+                        ? Future.succeededFuture(now.rules)
+                        : enforce(now, partitions, millisLeft));
     }
 
     private Future<Stored> store(HistoryRules rules, Precondition unchanged) {
         Operation.Action put = new Operation.Action.Put(rules.encode(), "", Operation.Action.NO_TTL);
         return gateway.apply(GatewayRequest.of(KEY, put).withCondition(unchanged))
-                .compose(result -> result instanceof GatewayResult.Done done
-                                && !done.reply().isDecline()
-                        ? Future.succeededFuture(new Stored(
-                                rules, Precondition.ifMatch(done.reply().etag())))
-                        : Future.failedFuture("The rules are unavailable, or somebody else is changing them."));
+                .compose(result -> {
+                    if (result instanceof GatewayResult.Done done
+                            && done.reply().kind() == WriteReply.Kind.PRECONDITION_FAILED) {
+                        return Future.failedFuture(new ConflictException());
+                    }
+                    return result instanceof GatewayResult.Done done
+                                    && !done.reply().isDecline()
+                            ? Future.succeededFuture(new Stored(
+                                    rules, Precondition.ifMatch(done.reply().etag())))
+                            : Future.failedFuture(UNAVAILABLE);
+                });
     }
 }

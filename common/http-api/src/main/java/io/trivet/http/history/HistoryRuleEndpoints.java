@@ -59,7 +59,10 @@ public record HistoryRuleEndpoints(Backend backend, Scheduler scheduler) {
                     HistoryRule old = rules.covering(prefix).orElse(HistoryRule.DEFAULT);
                     return rules.with(prefix, versions.orElse(old.versions()), ageMillis.orElse(old.ageMillis()));
                 }))
-                .map(rules -> rules.covering(prefix).orElseThrow())
+                .map(rules -> rules.covering(prefix)
+                        .orElseThrow(() -> new ProblemException(
+                                ProblemType.COMMAND_REFUSED,
+                                "Another request has just stopped this rule. Set it again.")))
                 .map(rule -> ApiResponse.json(200, HistoryJson.ofRule(rule, scheduler.wallClockMillis())));
     }
 
@@ -110,6 +113,9 @@ public record HistoryRuleEndpoints(Backend backend, Scheduler scheduler) {
                 throw refusal("A cluster has at most " + HistoryRules.MAX_RULES + " history rules", "Stop another.");
             }
             return store.replace(stored, rules, update, deadline::millisLeft).recover(cause -> {
+                if (cause instanceof HistoryRuleStore.ConflictException) {
+                    return change(prefix, deadline, change);
+                }
                 String reason = cause == HistoryDeadline.EXCEEDED ? "The request ran out of time." : cause.getMessage();
                 return Future.failedFuture(new ProblemException(
                         ProblemType.OUTCOME_UNKNOWN,
