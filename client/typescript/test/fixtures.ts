@@ -29,7 +29,9 @@ export async function request(t: TestContext, method: string, path: string): Pro
   const { TRIVET_TOKEN } = process.env;
   const url = await proxy(t, (exchange) => exchange.forward());
   const headers = TRIVET_TOKEN ? { authorization: `Bearer ${TRIVET_TOKEN}` } : {};
-  return (await fetch(url + path, { method, headers })).json();
+  const response = await fetch(url + path, { method, headers });
+  if (!response.ok) throw new Error(await response.text());
+  return response.json();
 }
 
 /** One request at a proxy. */
