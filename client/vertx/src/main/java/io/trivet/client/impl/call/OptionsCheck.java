@@ -45,7 +45,7 @@ public final class OptionsCheck {
             if (address.isEmpty()) {
                 throw invalid(
                         "addresses",
-                        "needs URLs such as http://localhost:8000, without a path or a user. Correct entry "
+                        "needs URLs such as http://localhost:8000, with a scheme but no path or user. Correct entry "
                                 + (addresses.size() + 1));
             }
             addresses.add(address.get());
