@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.trivet.core.backup.BackupRequest;
 import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.data.Operation;
+import io.trivet.core.data.OperationId;
 import io.trivet.core.history.HistoryRules;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,10 +31,14 @@ class ConcurrentHistoryRulesTest {
 
     @Test
     void aChangeThatHasReadOldRulesStartsOver() {
-        AtomicBoolean first = new AtomicBoolean(true);
-        server.workers.gate = operation -> operation.action() instanceof Operation.Action.Put && first.getAndSet(false)
-                ? hold()
-                : Future.succeededFuture();
+        // The gateway may send the held write again, so all its attempts must wait.
+        AtomicReference<OperationId> held = new AtomicReference<>();
+        server.workers.gate = operation -> {
+            if (operation.action() instanceof Operation.Action.Put) {
+                held.compareAndSet(null, operation.id());
+            }
+            return operation.id().equals(held.get()) ? hold() : Future.succeededFuture();
+        };
         keepDuring("a", () -> server.put("/v1/history-rules?prefix=b", "").is(200))
                 .is(200);
         assertEquals(List.of("b", "a"), prefixes());
@@ -43,33 +47,46 @@ class ConcurrentHistoryRulesTest {
     @Test
     void aChangeFinishesANewerChangeThatIsStuck() {
         CompletableFuture<Void> stuck = new CompletableFuture<>();
+        CompletableFuture<BackupResponse> unstuck = new CompletableFuture<>();
         server.backups = (request, timeout) -> {
             if (rulesIn(request).all().size() == 1) {
                 return hold().map(DONE);
             }
-            return stuck.complete(null) ? Promise.<BackupResponse>promise().future() : Future.succeededFuture(DONE);
+            return stuck.complete(null) ? onEventLoop(unstuck) : Future.succeededFuture(DONE);
         };
         try (RawHttpClient other = server.connect()) {
             keepDuring("a", () -> sendKeep(other, "b", stuck)).is(200);
+            // Only a finished rule allows an undo.
+            server.workers.clockAhead.addAndGet(20_000);
+            server.get("/v1/undo?prefix=a&to=10s").is(200);
+            unstuck.complete(DONE);
+            other.read().is(200);
         }
         assertEquals(List.of("a", "b"), prefixes());
-        // Only a finished rule allows an undo.
-        server.workers.clockAhead.addAndGet(60_000);
-        server.get("/v1/undo?prefix=a&to=10s").is(200);
     }
 
     @Test
     void aRuleThatIsStoppedMeanwhileStaysStopped() {
-        server.backups =
-                (request, timeout) -> (rulesIn(request).all().isEmpty() ? Future.succeededFuture() : hold()).map(DONE);
+        server.backups = (request, timeout) ->
+                rulesIn(request).all().isEmpty() ? Future.succeededFuture(DONE) : hold().map(DONE);
         keepDuring("a", () -> server.delete("/v1/history-rules?prefix=a").is(204))
-                .is(409);
+                .is(200);
         assertEquals(List.of(), prefixes());
+    }
+
+    @Test
+    void aChangeFailsIfARecoveryLosesIt() {
+        server.backups = (request, timeout) -> hold().map(DONE);
+        keepDuring("a", server.workers.states::clear).is(504);
     }
 
     private Future<Void> hold() {
         reached.complete(null);
-        return Future.fromCompletionStage(released, server.vertx.getOrCreateContext());
+        return onEventLoop(released);
+    }
+
+    private <T> Future<T> onEventLoop(CompletableFuture<T> future) {
+        return Future.fromCompletionStage(future, server.vertx.getOrCreateContext());
     }
 
     /** Runs the other change while the request for the prefix is held. */

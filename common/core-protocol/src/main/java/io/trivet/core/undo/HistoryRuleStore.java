@@ -48,8 +48,7 @@ public record HistoryRuleStore(Function<GatewayRequest, Future<GatewayResult>> g
 
     /**
      * Succeeds once no leader can write without these rules. After a failure, only some partitions may follow them. The
-     * stored rules never promise more than the partitions do (H2), so you can simply repeat the change. The result may
-     * include later changes by others.
+     * stored rules never promise more than the partitions do (H2), so you can simply repeat the change.
      */
     public Future<HistoryRules> replace(
             Stored before, List<HistoryRule> rules, PartitionMetadataUpdate partitions, LongSupplier millisLeft) {
@@ -64,29 +63,34 @@ public record HistoryRuleStore(Function<GatewayRequest, Future<GatewayResult>> g
     }
 
     private Future<HistoryRules> enforce(Stored pending, PartitionMetadataUpdate partitions, LongSupplier millisLeft) {
-        long version = pending.rules.version();
+        HistoryRules rules = pending.rules;
+        Scheduler clock = partitions.scheduler();
         return partitions
-                .run(new BackupRequest.Step.InstallHistoryRules(pending.rules), millisLeft.getAsLong())
-                .compose(installed -> {
-                    List<HistoryRule> enforced = pending.rules.all().stream()
-                            .map(rule -> rule.enforcedAt(partitions.scheduler().wallClockMillis()))
-                            .toList();
-                    return store(new HistoryRules(version, enforced), pending.unchanged);
-                })
+                .run(new BackupRequest.Step.InstallHistoryRules(rules), millisLeft.getAsLong())
+                .compose(installed -> store(asEnforced(rules, clock), pending.unchanged))
                 .map(Stored::rules)
                 .recover(cause -> cause instanceof ConflictException
-                        ? enforceNewerThan(version, partitions, millisLeft)
+                        ? enforceNewerThan(rules.version(), partitions, millisLeft)
+                                .map(done -> asEnforced(rules, clock))
                         : Future.failedFuture(cause));
     }
 
-    /** Newer rules build on ours, so we finish them. Changes that start over could keep interrupting each other. */
-    private Future<HistoryRules> enforceNewerThan(
-            long version, PartitionMetadataUpdate partitions, LongSupplier millisLeft) {
-        // Only the last step keeps the version. So if it is still ours, somebody has finished our change.
-        return read().recover(cause -> Future.failedFuture(UNAVAILABLE))
-                .compose(now -> now.rules.version() == version
-                        ? Future.succeededFuture(now.rules)
-                        : enforce(now, partitions, millisLeft));
+    /** Newer rules build on ours, so we finish them. If we started over, two changes could block each other. */
+    private Future<Void> enforceNewerThan(long version, PartitionMetadataUpdate partitions, LongSupplier millisLeft) {
+        return read().recover(cause -> Future.failedFuture(UNAVAILABLE)).compose(now -> {
+            if (now.rules.version() > version) {
+                return enforce(now, partitions, millisLeft).mapEmpty();
+            }
+            // The same version means that somebody has finished our change. A lower one means that a recovery lost it.
+            return now.rules.version() == version ? Future.succeededFuture() : Future.failedFuture(UNAVAILABLE);
+        });
+    }
+
+    private static HistoryRules asEnforced(HistoryRules rules, Scheduler clock) {
+        List<HistoryRule> enforced = rules.all().stream()
+                .map(rule -> rule.enforcedAt(clock.wallClockMillis()))
+                .toList();
+        return new HistoryRules(rules.version(), enforced);
     }
 
     private Future<Stored> store(HistoryRules rules, Precondition unchanged) {

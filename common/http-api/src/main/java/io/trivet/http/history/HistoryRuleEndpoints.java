@@ -59,10 +59,7 @@ public record HistoryRuleEndpoints(Backend backend, Scheduler scheduler) {
                     HistoryRule old = rules.covering(prefix).orElse(HistoryRule.DEFAULT);
                     return rules.with(prefix, versions.orElse(old.versions()), ageMillis.orElse(old.ageMillis()));
                 }))
-                .map(rules -> rules.covering(prefix)
-                        .orElseThrow(() -> new ProblemException(
-                                ProblemType.COMMAND_REFUSED,
-                                "Another request has just stopped this rule. Set it again.")))
+                .map(rules -> rules.covering(prefix).orElseThrow())
                 .map(rule -> ApiResponse.json(200, HistoryJson.ofRule(rule, scheduler.wallClockMillis())));
     }
 
