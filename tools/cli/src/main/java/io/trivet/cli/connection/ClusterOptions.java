@@ -137,7 +137,7 @@ public final class ClusterOptions {
             return token;
         } catch (IOException failure) {
             // A path that does not exist may be the token itself.
-            String reason = file.exists() ? failure.getMessage() : "no file has this path. Give a path, not the token";
+            String reason = file.exists() ? failure.getMessage() : "no such file. It needs a file that has the token";
             throw CliFailure.usage("Cannot read " + origin + ": " + reason + ".");
         }
     }
