@@ -1,6 +1,6 @@
 extends: occurrence
-message: "Split this sentence. It has more than 25 words."
+message: "Split this sentence. It has more than 40 words."
 level: error
 scope: sentence
-max: 25
+max: 40
 token: '(?<!\S)\(?[A-Za-z]\S*'
