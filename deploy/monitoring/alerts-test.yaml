@@ -179,6 +179,17 @@ tests:
         exp_samples:
           - {value: 1, labels: '{alertname="TrivetOverloaded", node="lasting"}'}
 
+  - name: a limit counts if it stays stuck
+    interval: 1m
+    input_series:
+      - {series: 'trivet_limit_stuck_seconds{node="stuck"}', values: 0+60x5}
+      - {series: 'trivet_limit_stuck_seconds{node="brief"}', values: 0 0 0 0 10 70}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 5m
+        exp_samples:
+          - {value: 1, labels: '{alertname="TrivetLimitStuck", node="stuck"}'}
+
   - name: slow requests count, unless they are rare or wait on purpose
     interval: 1m
     input_series:

@@ -175,6 +175,14 @@ groups:
           summary: '{{ $labels.node }} is overloaded and rejects {{ $value | humanizePercentage }} of its requests.'
           runbook: docs/how-to/monitor.md#trivetoverloaded
 
+      - alert: TrivetLimitStuck
+        expr: trivet_limit_stuck_seconds > 120
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.node }} keeps refusing work, because its limit {{ $labels.limit }} stays full.'
+          runbook: docs/how-to/monitor.md#trivetlimitstuck
+
       # Lists, batches and long polls take long by design. The last condition ignores a cluster that is nearly idle.
       - alert: TrivetRequestsSlow
         expr: |

@@ -127,9 +127,10 @@ final class DeterminismRules {
                 .because("the caller's event loop runs all core code");
     }
 
+    /** The list of limits is the exception, because all threads of a node count in it. */
     private ArchRule coreHasNoLocks() {
         return classes()
-                .that(resideInAnyPackage(core))
+                .that(resideInAnyPackage(core).and(not(resideInAPackage(root + ".core.limit"))))
                 .should()
                 .onlyDependOnClassesThat(not(resideInAPackage("java.util.concurrent.."))
                         .or(belongToAnyOf(TimeUnit.class, AtomicReference.class)))

@@ -105,7 +105,7 @@ final class ApiRoutes {
         this.settings = shared.settings;
         this.authenticator = shared.authenticator;
         this.rebalance = shared.rebalance;
-        this.memory = shared.shareOfClientMemory();
+        this.memory = shared.newEventMemory();
         this.backups = new BackupEndpoints(backend, scheduler, shared.backups);
         this.service = services.keys();
         this.lists = new ListEndpoint(services.forWatches());

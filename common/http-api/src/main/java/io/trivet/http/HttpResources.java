@@ -2,6 +2,7 @@ package io.trivet.http;
 
 import io.trivet.auth.Authenticator;
 import io.trivet.core.Scheduler;
+import io.trivet.core.limit.LimitName;
 import io.trivet.http.backend.Backend;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.backend.FairShares;
@@ -39,6 +40,8 @@ public final class HttpResources {
 
     /** The two queues for heavy work are smaller by this factor. */
     private static final int HEAVY_QUEUE_DIVISOR = 2;
+
+    private static final int EVENT_DIVISOR = 4;
 
     /** More values in flight would not raise the throughput. They would only delay small operations. */
     private static final int RUNNING_BYTES_DIVISOR = 24;
@@ -82,13 +85,16 @@ public final class HttpResources {
         this.memory = memory;
         this.loops = loops;
         // Clients must not be able to take the memory that replication needs.
-        this.clients = memory.part(memory.limit() * 4 / 5);
+        this.clients = memory.part(LimitName.HTTP_MEMORY, memory.limit() * 4 / 5);
         long bodyBytes = settings.capacity().bytes();
         // The largest body must fit into the connections' memory, beside the reserve for smaller ones.
         long connectionBytes = Math.min(memory.limit() / 2, bodyBytes + bodyBytes / 4);
-        this.connections =
-                new ClientConnections(settings, clients.part(connectionBytes), authenticator::hasSeveralUsers);
-        this.requestMemory = new RequestMemory(clients.part(bodyBytes), connections.budget());
+        this.connections = new ClientConnections(
+                settings,
+                clients.part(LimitName.HTTP_CONNECTION_MEMORY, connectionBytes),
+                authenticator::hasSeveralUsers);
+        this.requestMemory =
+                new RequestMemory(clients.part(LimitName.HTTP_REQUEST_MEMORY, bodyBytes), connections.budget());
         this.watchers = new FairShare(maxWatchers, authenticator::hasSeveralUsers);
     }
 
@@ -180,8 +186,8 @@ public final class HttpResources {
     }
 
     /** Each event loop has its own share for event streams, because it can disconnect only its own slow clients. */
-    MemoryBudget shareOfClientMemory() {
-        return clients.part(clients.limit() / loops);
+    MemoryBudget newEventMemory() {
+        return clients.part(LimitName.HTTP_EVENT_MEMORY, clients.limit() / EVENT_DIVISOR / loops);
     }
 
     private static byte[] readOpenApi() {

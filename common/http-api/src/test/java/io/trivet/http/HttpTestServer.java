@@ -6,6 +6,7 @@ import io.netty.channel.ChannelOption;
 import io.trivet.auth.Authenticator;
 import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.backup.BackupTransport;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewaySettings;
 import io.trivet.core.transaction.TransactionDriver;
@@ -40,7 +41,7 @@ final class HttpTestServer implements AutoCloseable {
     final InMemoryWatchFeedClient leaders = new InMemoryWatchFeedClient();
     final FakeBackend backend = new FakeBackend(workers);
     final Vertx vertx = Vertx.vertx();
-    final MemoryBudget memory = new MemoryBudget(48 << 20);
+    final MemoryBudget memory = new MemoryBudget(LimitRegistry.unread(), 48 << 20);
     final HttpServer http;
 
     /** The gateway's wall clock is this far ahead of the workers' clock. */

@@ -22,6 +22,7 @@ record Diagnosis(Examination found, User reader) {
                 nodes.databases(),
                 nodes.controller(),
                 replicas.partitions(),
+                new LimitCheck(found).limits(),
                 network.network(),
                 network.clocks(),
                 nodes.speed(reader),

@@ -2,6 +2,7 @@ package io.trivet.doctor;
 
 import io.micrometer.core.instrument.Meter;
 import io.trivet.auth.StoredToken;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.settings.Configuration;
 import io.trivet.telemetry.Metrics;
 import io.trivet.tls.ReloadingTls;
@@ -42,12 +43,15 @@ public final class InventorySource {
             ALLOW_DATA_LOSS);
 
     private final Metrics metrics;
+    private final LimitRegistry limits;
     private final List<Shared> settings;
     private final Supplier<String> usersFileHash;
     private volatile Optional<ReloadingTls> clusterTls = Optional.empty();
 
-    public InventorySource(Metrics metrics, List<Shared> settings, Supplier<String> usersFileHash) {
+    public InventorySource(
+            Metrics metrics, LimitRegistry limits, List<Shared> settings, Supplier<String> usersFileHash) {
         this.metrics = metrics;
+        this.limits = limits;
         this.settings = settings;
         this.usersFileHash = usersFileHash;
     }
@@ -80,6 +84,7 @@ public final class InventorySource {
                         .map(gauge -> new Reading(name, subject(name, gauge.getId()), (long) gauge.value())))
                 .collect(Collectors.toCollection(ArrayList::new));
         groupRowPercents.forEach((group, percent) -> readings.add(new Reading(GroupCheck.ROWS, group, percent)));
+        LimitCheck.readingsOf(limits).forEach(readings::add);
         List<Shared> shared = new ArrayList<>(settings);
         shared.add(new Shared("The content of USERS_FILE", fingerprint(usersFileHash.get()), ""));
         clusterTls

@@ -1,5 +1,6 @@
 package io.trivet.node;
 
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewaySettings;
@@ -138,6 +139,11 @@ public final class ClusterNode {
                 .number()
                 .ifPresent(number -> loop.execute(
                         () -> gateway.onHeartbeat(number, heartbeat.partitions().leaderBallots()))));
+    }
+
+    /** Any thread may call this. */
+    public LimitRegistry limits() {
+        return membership.network().memory().limits();
     }
 
     public int lanes() {

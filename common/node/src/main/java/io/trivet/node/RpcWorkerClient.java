@@ -4,6 +4,7 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.WorkerHealth;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.routing.WorkerClient;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.AddressLookup;
@@ -28,6 +29,11 @@ record RpcWorkerClient(RpcEndpoint endpoint, Scheduler scheduler, AddressLookup 
     }
 
     @Override
+    public LimitRegistry limits() {
+        return endpoint.memory().limits();
+    }
+
+    @Override
     public Future<OperationResponse> send(int worker, OperationRequest request) {
         Optional<String> address = directory.laneAddress(worker, request.partition());
         if (address.isEmpty()) {
@@ -39,7 +45,7 @@ record RpcWorkerClient(RpcEndpoint endpoint, Scheduler scheduler, AddressLookup 
                 .map(RpcResponse.Executed::response)
                 .recover(cause -> Future.failedFuture(
                         cause instanceof RpcException.NotSent notSent
-                                ? new WorkerClient.NeverSentException(notSent.getMessage(), notSent.isBackpressure())
+                                ? new WorkerClient.NeverSentException(notSent.getMessage(), notSent.limit())
                                 : cause));
     }
 

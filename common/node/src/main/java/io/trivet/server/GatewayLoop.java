@@ -132,11 +132,6 @@ public final class GatewayLoop {
         }
     }
 
-    /** Another thread may see an older count. */
-    int operationsInProgress() {
-        return gateway.inFlight();
-    }
-
     /** Vert.x binds the address once, and gives new connections to the loops in turn. */
     Future<HttpServer> listen(SocketAddress address, Optional<Https> https) {
         HttpListenerSettings http = node.settings.http();

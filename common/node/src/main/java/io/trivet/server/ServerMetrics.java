@@ -1,5 +1,8 @@
 package io.trivet.server;
 
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.quota.QuotaStatus;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionHealth;
@@ -16,8 +19,11 @@ import io.trivet.transport.rpc.RpcEndpoint;
 import io.trivet.transport.rpc.RpcMetrics;
 import io.trivet.transport.rpc.RpcMetrics.Count;
 import io.vertx.core.Vertx;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
@@ -25,17 +31,8 @@ import java.util.stream.Collectors;
 public final class ServerMetrics {
     private ServerMetrics() {}
 
-    static void register(Metrics metrics, List<GatewayLoop> loops, ClusterMembership membership, RpcEndpoint endpoint) {
-        metrics.gauge(
-                "operations.active",
-                "Client operations in progress",
-                () -> loops.stream().mapToInt(GatewayLoop::operationsInProgress).sum());
+    static void register(Metrics metrics, ClusterMembership membership, RpcEndpoint endpoint) {
         metrics.gauge("map.version", "Version of the newest cluster map on this node", membership.maps()::version);
-        metrics.gauge(
-                "memory.budget.bytes",
-                "Bytes that this node may hold for clients and other nodes",
-                endpoint.memory()::limit);
-        metrics.gauge("memory.used.bytes", "Bytes of the memory budget that are in use", endpoint.memory()::used);
         metrics.gauge(
                 "cluster.relayed.nodes",
                 "Nodes that this node reaches only through a third node",
@@ -45,6 +42,35 @@ public final class ServerMetrics {
                 "Time by which this machine's clock is ahead of the time that the node uses instead; normally 0",
                 () -> membership.clock().errorMillis() / 1_000.0);
         registerEndpoint(metrics, "main", endpoint.metrics());
+    }
+
+    /** Several partitions or event loops can each have a limit of the same name. The gauges show the fullest one. */
+    static void registerLimits(Metrics metrics, LimitRegistry limits) {
+        for (LimitName name : LimitName.values()) {
+            String[] label = {"limit", name.label()};
+            Supplier<Optional<Limit>> fullest = () ->
+                    limits.named(name).max(Comparator.comparingDouble(limit -> (double) limit.used() / limit.max()));
+            metrics.gauge(
+                    "limit.used",
+                    "Use of a cache, budget or queue",
+                    () -> fullest.get().map(Limit::used).orElse(0L),
+                    label);
+            metrics.gauge(
+                    "limit.max",
+                    "Size of a cache, budget or queue; 0 while this node has none",
+                    () -> fullest.get().map(Limit::max).orElse(0L),
+                    label);
+            metrics.functionCounter(
+                    "limit.refusals",
+                    "Times that a limit has rejected, dropped or delayed work",
+                    () -> limits.refusals(name),
+                    label);
+            metrics.gauge(
+                    "limit.stuck.seconds",
+                    "Time for which a limit has refused work without any change of its use",
+                    () -> limits.named(name).mapToLong(Limit::stuckMillis).max().orElse(0) / 1_000.0,
+                    label);
+        }
     }
 
     static void registerRelease(Metrics metrics, ClusterMapTracker maps) {
@@ -161,7 +187,6 @@ public final class ServerMetrics {
             case RESPONSES_UNEXPECTED -> "Responses that arrived too late or did not match their request";
             case REQUESTS_RECEIVED -> "Incoming requests";
             case REQUESTS_EXPIRED -> "Incoming requests dropped because their deadline had passed";
-            case REQUESTS_REJECTED -> "Incoming requests rejected because too many were in progress";
             case REQUESTS_FAILED -> "Incoming requests whose handler failed";
             case MESSAGES_DROPPED -> "Responses and large batches dropped for lack of memory, time or a recipient";
             case INTERNAL_ERRORS -> "Unexpected exceptions in request or response handlers; each indicates a bug";

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.trivet.auth.User;
 import io.trivet.core.consensus.protocol.DamageReport;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.topology.DiskLevel;
 import io.trivet.core.topology.NodeHealth;
 import io.trivet.core.upgrade.Release;
@@ -65,7 +66,8 @@ final class UpkeepChecksTest {
 
         NodeInventory inventory() {
             Configuration parsed = Configuration.read(settings, Map.of(), ServerSettings.groupsWith());
-            return new InventorySource(metrics, InventorySource.sharedSettings(parsed), () -> usersFile)
+            return new InventorySource(
+                            metrics, LimitRegistry.unread(), InventorySource.sharedSettings(parsed), () -> usersFile)
                     .take(uptimeMillis, true, Map.of());
         }
     }

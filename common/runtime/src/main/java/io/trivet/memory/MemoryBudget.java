@@ -1,7 +1,11 @@
 package io.trivet.memory;
 
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Limits the bytes that a node holds for clients and for other nodes. A node has one budget. Its components take
@@ -12,8 +16,8 @@ public final class MemoryBudget {
     private static final int HEAP_DIVISOR = 4;
 
     private final Optional<MemoryBudget> parent;
-    private final long limit;
-    private final AtomicLong used = new AtomicLong();
+    private final LimitRegistry limits;
+    private final Limit bytes;
 
     /**
      * Says how full the node's budget may get for one kind of bytes. Each stage of a request may fill it further than
@@ -44,60 +48,78 @@ public final class MemoryBudget {
         }
     }
 
-    public MemoryBudget(long limit) {
-        this(Optional.empty(), limit);
+    public MemoryBudget(LimitRegistry limits, long maxBytes) {
+        this(Optional.empty(), limits, limits.open(LimitName.MEMORY, maxBytes));
     }
 
-    private MemoryBudget(Optional<MemoryBudget> parent, long limit) {
+    private MemoryBudget(Optional<MemoryBudget> parent, LimitRegistry limits, Limit bytes) {
         this.parent = parent;
-        this.limit = limit;
+        this.limits = limits;
+        this.bytes = bytes;
     }
 
+    /** Creates the budget of a real node, and with it the node's list of limits. */
     public static MemoryBudget ofHeap() {
-        return new MemoryBudget(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
+        LimitRegistry limits = new LimitRegistry(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), Map.of());
+        return new MemoryBudget(limits, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
+    }
+
+    /** Returns the list of all limits of this node. */
+    public LimitRegistry limits() {
+        return limits;
     }
 
     /** The bytes of a part also count against this budget. */
-    public MemoryBudget part(long maxBytes) {
-        return new MemoryBudget(Optional.of(this), Math.min(limit, maxBytes));
+    public MemoryBudget part(LimitName name, long maxBytes) {
+        return new MemoryBudget(Optional.of(this), limits, limits.open(name, Math.min(limit(), maxBytes)));
     }
 
     public long limit() {
-        return limit;
+        return bytes.max();
     }
 
     public long used() {
-        return used.get();
+        return bytes.used();
     }
 
-    public boolean hasRoom(long bytes, Priority priority) {
-        return bytes <= room(priority);
+    public boolean hasRoom(long amount, Priority priority) {
+        return amount <= room(priority);
     }
 
     /** The result is negative if the budget is already too full for this priority. */
     public long room(Priority priority) {
-        return parent.isPresent() ? Math.min(limit - used(), parent.get().room(priority)) : priority.of(limit) - used();
+        return parent.isPresent()
+                ? Math.min(limit() - used(), parent.get().room(priority))
+                : priority.of(limit()) - used();
+    }
+
+    /** Counts a refusal for this budget, or for the enclosing one that has even less room. Returns its name. */
+    public LimitName refuse(Priority priority) {
+        return parent.filter(outer -> outer.room(priority) < limit() - used())
+                .map(outer -> outer.refuse(priority))
+                .orElseGet(bytes::refuse);
     }
 
     /** Counts before it checks, so that two threads cannot both take the last free bytes. */
-    public boolean tryReserve(long bytes, Priority priority) {
-        reserve(bytes);
+    public boolean tryReserve(long amount, Priority priority) {
+        reserve(amount);
         if (hasRoom(0, priority)) {
             return true;
         }
-        release(bytes);
+        release(amount);
+        refuse(priority);
         return false;
     }
 
     /** Counts bytes that cannot be refused. The caller must bound them in another way. */
-    public void reserve(long bytes) {
-        used.addAndGet(bytes);
+    public void reserve(long amount) {
+        bytes.add(amount);
         if (parent.isPresent()) {
-            parent.get().reserve(bytes);
+            parent.get().reserve(amount);
         }
     }
 
-    public void release(long bytes) {
-        reserve(-bytes);
+    public void release(long amount) {
+        reserve(-amount);
     }
 }

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.memory.MemoryBudget.Priority;
 import org.junit.jupiter.api.Test;
 
 class MemoryBudgetTest {
-    private final MemoryBudget budget = new MemoryBudget(100);
+    private final MemoryBudget budget = new MemoryBudget(LimitRegistry.unread(), 100);
 
     @Test
     void newRequestsLeaveRoomForLaterStages() {
@@ -22,8 +24,8 @@ class MemoryBudgetTest {
 
     @Test
     void aPartIsBoundByItsOwnLimitAndByTheWhole() {
-        MemoryBudget one = budget.part(60);
-        MemoryBudget other = budget.part(60);
+        MemoryBudget one = budget.part(LimitName.HTTP_MEMORY, 60);
+        MemoryBudget other = budget.part(LimitName.HTTP_MEMORY, 60);
         assertFalse(one.tryReserve(61, Priority.SMALL));
         assertTrue(one.tryReserve(60, Priority.SMALL));
         assertFalse(other.tryReserve(41, Priority.SMALL));

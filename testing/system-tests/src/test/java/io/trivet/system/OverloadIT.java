@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class OverloadIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final int MIN_SERVED = 200;
-    private static final String USED_BYTES_METRIC = "trivet_memory_used_bytes";
+    private static final String USED_BYTES_METRIC = "trivet_limit_used{limit=\"memory\"";
 
     /** Pending watch polls and background work always use some memory. */
     private static final long IDLE_BYTES = 256 << 10;

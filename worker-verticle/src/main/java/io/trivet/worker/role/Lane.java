@@ -51,7 +51,9 @@ final class Lane {
         this.environment = environment;
         this.replicaClient = replicaClient;
         this.packedRows = new RowArena(
-                environment.tuning().consensus().limits().cache().packedBytes(), ByteBuffer::allocateDirect);
+                replicaClient.limits(),
+                environment.tuning().consensus().limits().cache().packedBytes(),
+                ByteBuffer::allocateDirect);
         this.diskErrors = new DiskErrors(environment.loop());
     }
 
@@ -134,6 +136,8 @@ final class Lane {
                         replicaClient.setLocalReplicas(worker, replicas);
                         environment.events().onConnected(environment.index());
                         map.ifPresent(replicas::applyMap);
+                    } else {
+                        replicas.close("the connection has ended");
                     }
                 });
     }

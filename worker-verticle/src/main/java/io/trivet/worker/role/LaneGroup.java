@@ -56,7 +56,7 @@ final class LaneGroup {
                         settings.tuning(),
                         new LaneEvents(
                                 counters,
-                                new WatchFeed(loop, settings.watchLimits()),
+                                new WatchFeed(loop, node.limits(), settings.watchLimits()),
                                 row -> main.execute(() -> damage.report(row)),
                                 failure -> main.execute(() -> fatalErrorHandler.accept(failure)))),
                 status -> main.execute(() -> updateLane(state, index, status)),

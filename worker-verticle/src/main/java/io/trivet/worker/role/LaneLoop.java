@@ -61,15 +61,22 @@ public final class LaneLoop {
     public RpcEndpoint start(NodeLoop loop) {
         environment = environmentFactory.apply(loop, counters);
         LaneReplicaClient replicaClient =
-                new LaneReplicaClient(node.membership().directory(), node.view()::quotas, loop);
+                new LaneReplicaClient(node.membership().directory(), node.view()::quotas, node.limits(), loop);
         lane = new Lane(environment, replicaClient);
         handler = new LaneRpcHandler(
                 lane,
-                new LaneKeyListing(lane::replicas, loop),
+                new LaneKeyListing(
+                        lane::replicas,
+                        loop,
+                        node.limits(),
+                        environment.tuning().consensus()),
                 new LaneQuotas(loop),
                 environment.events().watchFeed(),
                 new BackupRequestHandler(
-                        loop, lane::replicas, environment.tuning().backupKeyBytes()));
+                        loop,
+                        node.limits(),
+                        lane::replicas,
+                        environment.tuning().backupKeyBytes()));
         environment.events().watchFeed().attach(lane::replicas);
         RpcEndpoint endpoint =
                 node.membership().openEndpoint(EventBusAddresses.laneEndpoint(index), loop, this::senderState, handler);

@@ -10,6 +10,7 @@ import io.trivet.core.consensus.protocol.TimeLimits;
 import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.quota.QuotaStatus;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.membership.AddressLookup;
@@ -33,6 +34,7 @@ final class LaneReplicaClient implements ReplicaClient {
 
     private final AddressLookup directory;
     private final Supplier<List<QuotaStatus>> quotas;
+    private final LimitRegistry limits;
     private final Scheduler scheduler;
     private final ReplicaLatency latency;
     private final TimeLimits timeLimits = new TimeLimits(ConsensusSettings.Times.DEFAULT, this);
@@ -54,7 +56,9 @@ final class LaneReplicaClient implements ReplicaClient {
         }
     }
 
-    LaneReplicaClient(AddressLookup directory, Supplier<List<QuotaStatus>> quotas, Scheduler scheduler) {
+    LaneReplicaClient(
+            AddressLookup directory, Supplier<List<QuotaStatus>> quotas, LimitRegistry limits, Scheduler scheduler) {
+        this.limits = limits;
         this.quotas = quotas;
         this.scheduler = scheduler;
         this.directory = directory;
@@ -74,6 +78,11 @@ final class LaneReplicaClient implements ReplicaClient {
     @Override
     public WorkerHealth health() {
         return directory.health();
+    }
+
+    @Override
+    public LimitRegistry limits() {
+        return limits;
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
@@ -34,8 +35,8 @@ final class LaneEventsTest {
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
     private final List<StoreException> stopped = new ArrayList<>();
     private final LaneEvents.Counters counters = new LaneEvents.Counters();
-    private final WatchFeed watchFeed =
-            new WatchFeed(new ForbiddenScheduler(), new WatchFeed.Limits(1_000, 256 << 10, 4 << 10));
+    private final WatchFeed watchFeed = new WatchFeed(
+            new ForbiddenScheduler(), LimitRegistry.unread(), new WatchFeed.Limits(1_000, 256 << 10, 4 << 10));
     private final LaneEvents events = new LaneEvents(counters, watchFeed, damage -> {}, stopped::add);
 
     @BeforeEach

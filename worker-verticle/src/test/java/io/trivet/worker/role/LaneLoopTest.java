@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.watch.WatchFeed;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.VirtualLoop;
@@ -68,6 +69,10 @@ final class LaneLoopTest {
                 null,
                 new WorkerState.CommitCounter(new DatabaseLineage(new UUID(0, 1), 1, 1, 0), List.of(0L)),
                 settings.tuning(),
-                new LaneEvents(counters, new WatchFeed(own, settings.watchLimits()), damage -> {}, failure -> {}));
+                new LaneEvents(
+                        counters,
+                        new WatchFeed(own, LimitRegistry.unread(), settings.watchLimits()),
+                        damage -> {},
+                        failure -> {}));
     }
 }

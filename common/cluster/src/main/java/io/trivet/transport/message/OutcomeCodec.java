@@ -7,6 +7,7 @@ import static io.trivet.core.format.Formats.INT;
 import static io.trivet.core.format.Formats.LONG;
 import static io.trivet.core.format.Formats.ROW;
 import static io.trivet.core.format.Formats.STAMP;
+import static io.trivet.core.format.Formats.TEXT;
 import static io.trivet.core.format.Formats.always;
 import static io.trivet.core.format.Formats.fields;
 import static io.trivet.core.format.Formats.oneOf;
@@ -54,11 +55,12 @@ public final class OutcomeCodec {
     private static final FormatTable<OperationOutcome> OUTCOME = new FormatTable<OperationOutcome>("outcome")
             .add(0, OperationOutcome.Done.class, REPLY)
             .add(1, OperationOutcome.Found.class, ROW.optional())
-            .add(2, OperationOutcome.Rejected.class, REASON, INDEX, OPERATION_ID)
+            .add(2, OperationOutcome.Rejected.class, REASON, INDEX, OPERATION_ID, always(""))
             .add(3, OperationOutcome.Unknown.class)
-            .add(4, OperationOutcome.TooLarge.class, INT);
+            .add(4, OperationOutcome.TooLarge.class, INT)
+            .add(6, OperationOutcome.Rejected.class, REASON, INDEX, OPERATION_ID, TEXT);
 
-    /** This code continues the table of outcomes. A line of {@link #STEP_REPLY} follows it. */
+    /** The table of outcomes leaves this code free. A line of {@link #STEP_REPLY} follows it. */
     private static final int STEPPED = 5;
 
     public static final Format<OperationResponse> RESPONSE = Formats.of(OutcomeCodec::write, OutcomeCodec::read);

@@ -1,5 +1,7 @@
 package io.trivet.transport.rpc;
 
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
 import io.trivet.transport.rpc.RpcMetrics.Count;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,6 +23,7 @@ final class BatchFlusher {
     private final Function<String, Optional<RpcChannel>> channelFactory;
     private final BiConsumer<RpcChannel, List<PendingRequests.Entry>> onNotSent;
     private final Map<String, RpcChannel> channels = new HashMap<>();
+    private final Limit addresses;
     private List<RpcChannel> unflushed = new ArrayList<>();
     private boolean flushScheduled;
     private boolean lingerTimerSet;
@@ -36,6 +39,9 @@ final class BatchFlusher {
         this.endpoint = endpoint;
         this.channelFactory = channelFactory;
         this.onNotSent = onNotSent;
+        this.addresses = endpoint.memory()
+                .limits()
+                .open(LimitName.RPC_ADDRESSES, endpoint.limits().maxAddresses());
     }
 
     Optional<RpcChannel> channel(String address) {
@@ -43,16 +49,17 @@ final class BatchFlusher {
         if (known.isPresent()) {
             return known;
         }
-        int maxAddresses = endpoint.limits().maxAddresses();
-        if (channels.size() >= maxAddresses) {
-            channels.values().removeIf(RpcChannel::isIdle);
+        if (!addresses.hasRoom(1)) {
+            addresses.refuse();
+            List.copyOf(channels.values()).stream().filter(RpcChannel::isIdle).forEach(idle -> close(idle.address()));
         }
-        Optional<RpcChannel> opened = channels.size() < maxAddresses ? channelFactory.apply(address) : Optional.empty();
+        Optional<RpcChannel> opened = addresses.hasRoom(1) ? channelFactory.apply(address) : Optional.empty();
         opened.ifPresent(channel -> channels.put(address, channel));
+        addresses.set(channels.size());
         return opened;
     }
 
-    private Optional<RpcChannel> find(String address) {
+    Optional<RpcChannel> find(String address) {
         return Optional.ofNullable(channels.get(address));
     }
 
@@ -60,8 +67,11 @@ final class BatchFlusher {
         return channels.values();
     }
 
-    Optional<RpcChannel> remove(String address) {
-        return Optional.ofNullable(channels.remove(address));
+    Optional<RpcChannel> close(String address) {
+        Optional<RpcChannel> removed = Optional.ofNullable(channels.remove(address));
+        removed.ifPresent(RpcChannel::close);
+        addresses.set(channels.size());
+        return removed;
     }
 
     boolean addRequest(PendingRequests.Entry pending, long remainingMillis) {

@@ -2,6 +2,8 @@ package io.trivet.transport.rpc;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.Scheduler.Cancellable;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.memory.MemoryBudget.Priority;
 import io.trivet.transport.rpc.RpcMetrics.Count;
@@ -15,6 +17,7 @@ final class ChunkAssembler {
     private static final int MAX_BATCHES = 1_024;
 
     private final MemoryBudget memory;
+    private final Limit batches;
     private final Scheduler scheduler;
     private final RpcMetrics metrics;
     private final Map<Id, Assembly> unfinished = new HashMap<>();
@@ -26,6 +29,7 @@ final class ChunkAssembler {
 
     ChunkAssembler(MemoryBudget memory, Scheduler scheduler, RpcMetrics metrics) {
         this.memory = memory;
+        this.batches = memory.limits().open(LimitName.RPC_LARGE_BATCHES, MAX_BATCHES);
         this.scheduler = scheduler;
         this.metrics = metrics;
     }
@@ -33,7 +37,7 @@ final class ChunkAssembler {
     /** Returns the batch if this chunk completes it. */
     Optional<byte[]> add(BatchChunk chunk) {
         Id id = new Id(chunk.from(), chunk.batchId(), chunk.totalBytes());
-        if (unfinished.size() >= MAX_BATCHES && !unfinished.containsKey(id)) {
+        if (!unfinished.containsKey(id) && !batches.tryTake(1)) {
             return Optional.empty();
         }
         Assembly assembly = unfinished.computeIfAbsent(id, this::start);
@@ -60,6 +64,7 @@ final class ChunkAssembler {
     }
 
     private void remove(Id id) {
+        batches.release(1);
         unfinished.remove(id).bytes.ifPresent(whole -> memory.release(whole.length));
     }
 }

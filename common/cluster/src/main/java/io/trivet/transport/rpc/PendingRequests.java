@@ -1,6 +1,7 @@
 package io.trivet.transport.rpc;
 
 import io.trivet.core.Scheduler;
+import io.trivet.core.limit.Limit;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcMetrics.Count;
@@ -19,14 +20,21 @@ import java.util.function.Predicate;
 final class PendingRequests {
     private final Scheduler scheduler;
     private final long checkIntervalMillis;
+    private final Limit count;
     private final RpcMetrics metrics;
     private final Consumer<Runnable> guarded;
     private final Map<Long, Entry> byCorrelationId = new HashMap<>();
     private boolean checkScheduled;
 
-    PendingRequests(Scheduler scheduler, long checkIntervalMillis, RpcMetrics metrics, Consumer<Runnable> guarded) {
+    PendingRequests(
+            Scheduler scheduler,
+            long checkIntervalMillis,
+            Limit count,
+            RpcMetrics metrics,
+            Consumer<Runnable> guarded) {
         this.scheduler = scheduler;
         this.checkIntervalMillis = checkIntervalMillis;
+        this.count = count;
         this.metrics = metrics;
         this.guarded = guarded;
     }
@@ -35,12 +43,13 @@ final class PendingRequests {
     @SuppressWarnings("unchecked")
     <R extends RpcResponse> Future<R> add(Entry pending) {
         byCorrelationId.put(pending.correlationId(), pending);
+        count.add(1);
         checkLater();
         return (Future<R>) pending.promise().future();
     }
 
-    int size() {
-        return byCorrelationId.size();
+    Limit count() {
+        return count;
     }
 
     void complete(MessageBatch.Sender from, MessageBatch.ResponseMessage reply) {
@@ -78,6 +87,7 @@ final class PendingRequests {
 
     private void remove(Entry pending) {
         if (byCorrelationId.remove(pending.correlationId(), pending)) {
+            count.release(1);
             pending.channel().release(pending);
         }
     }

@@ -3,6 +3,9 @@ package io.trivet.transport.rpc;
 import static io.trivet.transport.rpc.RelayMessage.DIRECT;
 
 import io.trivet.core.Scheduler;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.memory.MemoryBudget.Priority;
 import io.trivet.transport.message.EventBusAddresses;
@@ -267,9 +270,7 @@ public final class RelayTransport implements ClusterTransport {
         private final MemoryBudget memory;
         private final Map<String, Unwritten> byNode = new HashMap<>();
 
-        private static final class Unwritten {
-            private long bytes;
-        }
+        private record Unwritten(LimitRegistry scope, Limit bytes) {}
 
         Forwarder(ClusterTransport transport, MemoryBudget memory) {
             this.transport = transport;
@@ -277,26 +278,37 @@ public final class RelayTransport implements ClusterTransport {
         }
 
         synchronized void forward(String address, Buffer body) {
-            Unwritten unwritten =
-                    byNode.computeIfAbsent(EventBusAddresses.sessionPrefixOf(address), node -> new Unwritten());
+            Unwritten unwritten = byNode.computeIfAbsent(EventBusAddresses.sessionPrefixOf(address), node -> open());
             int bytes = body.length();
-            if (unwritten.bytes < memory.limit() / BUDGET_DIVISOR && memory.tryReserve(bytes, Priority.SMALL)) {
-                unwritten.bytes += bytes;
+            if (!unwritten.bytes.hasRoom(1)) {
+                unwritten.bytes.refuse();
+            } else if (memory.tryReserve(bytes, Priority.SMALL)) {
+                unwritten.bytes.add(bytes);
                 if (!transport.send(address, body, () -> release(unwritten, bytes))) {
                     release(unwritten, bytes);
                 }
             }
         }
 
+        private Unwritten open() {
+            LimitRegistry scope = memory.limits().newScope();
+            return new Unwritten(scope, scope.open(LimitName.RPC_RELAY, memory.limit() / BUDGET_DIVISOR));
+        }
+
         /** Releases the bytes for all other nodes: the event bus may never report writes to a node that is gone. */
         synchronized void keepOnly(Set<String> nodes) {
-            byNode.forEach((node, unwritten) -> release(unwritten, nodes.contains(node) ? 0 : unwritten.bytes));
+            byNode.forEach((node, unwritten) -> {
+                if (!nodes.contains(node)) {
+                    release(unwritten, unwritten.bytes.used());
+                    unwritten.scope.close();
+                }
+            });
             byNode.keySet().retainAll(nodes);
         }
 
         private synchronized void release(Unwritten unwritten, long bytes) {
-            long counted = Math.min(bytes, unwritten.bytes);
-            unwritten.bytes -= counted;
+            long counted = Math.min(bytes, unwritten.bytes.used());
+            unwritten.bytes.release(counted);
             memory.release(counted);
         }
     }

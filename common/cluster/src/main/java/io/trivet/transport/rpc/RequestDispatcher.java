@@ -1,9 +1,10 @@
 package io.trivet.transport.rpc;
 
-import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
 import io.trivet.memory.MemoryBudget.Priority;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
@@ -18,12 +19,15 @@ final class RequestDispatcher {
     private final RpcEndpoint endpoint;
     private final RpcHandler handler;
     private final RpcMetrics metrics;
-    private int activeRequests;
+    private final Limit activeRequests;
 
     RequestDispatcher(RpcEndpoint endpoint, RpcHandler handler) {
         this.endpoint = endpoint;
         this.handler = handler;
         this.metrics = endpoint.metrics();
+        this.activeRequests = endpoint.memory()
+                .limits()
+                .open(LimitName.RPC_RECEIVED_REQUESTS, endpoint.limits().maxActiveRequests());
     }
 
     /** @param delayMillis how long the request was stuck on its way; this reduces its remaining time */
@@ -33,14 +37,15 @@ final class RequestDispatcher {
         long remainingMillis = call.remainingMillis() - delayMillis;
         if (call.request().expires() && remainingMillis <= 0) {
             metrics.add(Count.REQUESTS_EXPIRED);
-        } else if (activeRequests >= endpoint.limits().maxActiveRequests() || !tryReserve(call.request(), bytes)) {
-            metrics.add(Count.REQUESTS_REJECTED);
-            rejectOverloaded(from, call);
+        } else if (!activeRequests.hasRoom(1)) {
+            rejectOverloaded(from, call, activeRequests.refuse());
+        } else if (!tryReserve(call.request(), bytes)) {
+            rejectOverloaded(from, call, LimitName.MEMORY);
         } else {
-            activeRequests++;
+            activeRequests.add(1);
             callHandler(from, withLocalDeadline(call.request(), remainingMillis))
                     .onComplete(result -> {
-                        activeRequests--;
+                        activeRequests.release(1);
                         endpoint.memory().release(bytes);
                         respond(from, call, result);
                     });
@@ -89,7 +94,7 @@ final class RequestDispatcher {
             boolean sent = endpoint.respond(from, new ResponseMessage(call.correlationId(), result.result()));
             // Only a read can still be rejected. A write has already taken effect.
             if (!sent && call.request().isRead()) {
-                rejectOverloaded(from, call);
+                rejectOverloaded(from, call, endpoint.memoryLimitFor(from));
             }
             return;
         }
@@ -103,12 +108,12 @@ final class RequestDispatcher {
      * A gateway learns that its operation was not executed. A leader retries by itself, so it gets a response only if
      * that frees the memory of its rows.
      */
-    private void rejectOverloaded(MessageBatch.Sender from, RequestMessage call) {
+    private void rejectOverloaded(MessageBatch.Sender from, RequestMessage call, LimitName limit) {
         if (call.request() instanceof RpcRequest.Execute) {
-            OperationResponse overloaded = new OperationResponse(Rejected.because(Reason.OVERLOADED), 0);
+            OperationResponse overloaded = new OperationResponse(Rejected.overloaded(limit), 0);
             endpoint.respond(from, new ResponseMessage(call.correlationId(), new RpcResponse.Executed(overloaded)));
         } else if (call.request().expires() || call.request().retainedBytes() > 0) {
-            fail(from, call, "overloaded");
+            fail(from, call, "the limit " + limit.label() + " is reached");
         }
     }
 

@@ -1,6 +1,11 @@
 package io.trivet.transport.rpc;
 
+import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.transport.message.EventBusAddresses;
+import io.trivet.transport.message.RpcRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,13 +15,20 @@ import java.util.function.Supplier;
 final class RpcChannel {
     private static final long RESPONSIVE_MILLIS = 1_000;
 
+    /** The byte limit protects against frozen nodes, so a responsive node gets a multiple of it. */
+    private static final long RESPONSIVE_FACTOR = 4;
+
+    /** Requests without rows get a multiple too. */
+    private static final long ROWLESS_FACTOR = 2;
+
     private final String address;
     private final boolean local;
+    private final LimitRegistry limits;
+    private final Limit pendingCount;
+    private final Limit pendingBytes;
     private final SendQueue queue;
     private final Supplier<BatchWriter> writerFactory;
     private List<OpenBatch> batches = new ArrayList<>();
-    private int pendingCount;
-    private long pendingBytes;
 
     private int unsentCount;
     private long flushedAt;
@@ -26,7 +38,13 @@ final class RpcChannel {
     RpcChannel(RpcEndpoint endpoint, String address, Optional<RpcEndpoint> local) {
         this.address = address;
         this.local = local.isPresent();
-        this.queue = new SendQueue(endpoint, address);
+        this.limits = endpoint.memory().limits().newScope();
+        this.pendingCount =
+                limits.open(LimitName.RPC_ADDRESS_REQUESTS, endpoint.limits().maxPendingPerAddress());
+        this.pendingBytes = limits.open(
+                LimitName.RPC_ADDRESS_BYTES,
+                RESPONSIVE_FACTOR * ROWLESS_FACTOR * endpoint.limits().maxPendingBytes());
+        this.queue = new SendQueue(endpoint, address, limits);
         this.writerFactory = () -> local.isPresent()
                 ? new BatchWriter.Local(endpoint, local.get())
                 : new BatchWriter.Remote(endpoint, queue);
@@ -44,6 +62,23 @@ final class RpcChannel {
         return local ? EventBusAddresses.isLocal(from) : from.equals(address);
     }
 
+    /** Returns the limit of this address that keeps the request out, if there is one. */
+    Optional<LimitName> findRefusal(RpcRequest<?> request, long now) {
+        boolean carriesRows =
+                request instanceof RpcRequest.ToReplica call && call.request() instanceof ReplicaRequest.Accept;
+        long maxBytes =
+                pendingBytes.max() / (isResponsive(now) ? 1 : RESPONSIVE_FACTOR) / (carriesRows ? ROWLESS_FACTOR : 1);
+        if (!pendingCount.hasRoom(1)) {
+            return Optional.of(pendingCount.refuse());
+        }
+        return pendingBytes.used() < maxBytes ? Optional.empty() : Optional.of(pendingBytes.refuse());
+    }
+
+    /** Names the limit that is to blame if there was no memory for a message. */
+    LimitName memoryLimit() {
+        return queue.isFull() ? LimitName.RPC_SEND_QUEUE : LimitName.MEMORY;
+    }
+
     /** Returns false if there is no memory for the request. */
     boolean addRequest(PendingRequests.Entry pending, long remainingMillis) {
         OpenBatch batch = currentBatch();
@@ -53,9 +88,9 @@ final class RpcChannel {
             return false;
         }
         batch.requests.add(pending);
-        pendingCount++;
+        pendingCount.add(1);
         unsentCount++;
-        pendingBytes += pending.bytes();
+        pendingBytes.add(pending.bytes());
         return true;
     }
 
@@ -88,13 +123,14 @@ final class RpcChannel {
 
     /** Stops counting a request that was answered or abandoned. */
     void release(PendingRequests.Entry pending) {
-        pendingCount--;
-        pendingBytes -= pending.bytes();
+        pendingCount.release(1);
+        pendingBytes.release(pending.bytes());
         queue.release(local ? 0 : pending.request().retainedBytes());
     }
 
     void close() {
         queue.close();
+        limits.close();
     }
 
     void onReceived(long now) {
@@ -110,15 +146,11 @@ final class RpcChannel {
     boolean shouldLinger(long since) {
         boolean full = batches.size() > 1
                 || !batches.isEmpty() && batches.get(0).writer.isFull();
-        return !local && pendingCount > unsentCount && flushedAt > since && !full;
+        return !local && pendingCount() > unsentCount && flushedAt > since && !full;
     }
 
-    int pendingCount() {
-        return pendingCount;
-    }
-
-    long pendingBytes() {
-        return pendingBytes;
+    long pendingCount() {
+        return pendingCount.used();
     }
 
     boolean hasUnsent() {
@@ -126,7 +158,7 @@ final class RpcChannel {
     }
 
     boolean isIdle() {
-        return pendingCount == 0 && batches.isEmpty() && queue.isEmpty();
+        return pendingCount() == 0 && batches.isEmpty() && queue.isEmpty();
     }
 
     private record OpenBatch(BatchWriter writer, List<PendingRequests.Entry> requests) {}

@@ -1,7 +1,7 @@
 package io.trivet.transport.rpc;
 
 import io.trivet.core.Scheduler;
-import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.limit.LimitName;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.message.RpcRequest;
@@ -22,8 +22,6 @@ import java.util.function.Supplier;
  * <p>Use an endpoint only on its event loop. Any thread may read its metrics.
  */
 public final class RpcEndpoint {
-    /** The byte limit protects against frozen nodes, so a responsive node gets a multiple of it. */
-    private static final long RESPONSIVE_LIMIT_FACTOR = 4;
 
     private final RpcEndpointRegistry registry;
     private final String name;
@@ -55,7 +53,11 @@ public final class RpcEndpoint {
         this.handler = handler;
         this.delays = new DelayEstimator(registry.limits().maxAddresses());
         this.pending = new PendingRequests(
-                scheduler, registry.limits().intervals().timeoutCheckMillis(), metrics, this::runGuarded);
+                scheduler,
+                registry.limits().intervals().timeoutCheckMillis(),
+                memory().limits().open(LimitName.RPC_REQUESTS, limits().maxPending()),
+                metrics,
+                this::runGuarded);
         this.chunks = new ChunkAssembler(registry.memory(), scheduler, metrics);
         this.dispatcher = new RequestDispatcher(this, handler);
         this.flusher = new BatchFlusher(
@@ -81,49 +83,38 @@ public final class RpcEndpoint {
         long remainingMillis = request instanceof RpcRequest.Execute execute
                 ? execute.request().deadlineMillis() - now
                 : timeoutMillis;
-        Optional<RpcChannel> channel = flusher.channel(address);
-        Optional<String> rejection = findRejection(channel, request, remainingMillis);
-        if (rejection.isEmpty()) {
-            PendingRequests.Entry entry =
-                    new PendingRequests.Entry(nextId(), channel.get(), request, now + timeoutMillis);
+        Optional<RpcChannel> known = flusher.channel(address);
+        if (remainingMillis <= 0 || known.isEmpty()) {
+            String reason = known.isEmpty()
+                    ? "the endpoint does not exist or too many addresses are in use"
+                    : "the deadline has passed";
+            return notSent(address, reason, Optional.empty());
+        }
+        RpcChannel channel = known.get();
+        Optional<LimitName> refusal = pending.count().hasRoom(1)
+                ? channel.findRefusal(request, now)
+                : Optional.of(pending.count().refuse());
+        if (refusal.isEmpty()) {
+            PendingRequests.Entry entry = new PendingRequests.Entry(nextId(), channel, request, now + timeoutMillis);
             if (flusher.addRequest(entry, remainingMillis)) {
                 return pending.add(entry);
             }
         }
+        boolean responsive = channel.isResponsive(now) || channel.pendingCount() == 0 && refusal.isEmpty();
+        LimitName limit = refusal.orElseGet(channel::memoryLimit);
+        return notSent(
+                address,
+                "the limit " + limit.label() + " is reached",
+                Optional.of(limit).filter(any -> responsive));
+    }
+
+    private <R> Future<R> notSent(String address, String reason, Optional<LimitName> limit) {
         metrics.add(Count.REQUESTS_NOT_SENT);
-        boolean responsive = channel.filter(
-                        known -> known.isResponsive(now) || known.pendingCount() == 0 && rejection.isEmpty())
-                .isPresent();
-        return Future.failedFuture(new RpcException.NotSent(
-                address + ": not sent, because " + rejection.orElse("the memory budget is full"),
-                responsive && remainingMillis > 0));
+        return Future.failedFuture(new RpcException.NotSent(address + ": not sent, because " + reason, limit));
     }
 
     long nextId() {
         return ++lastId;
-    }
-
-    private Optional<String> findRejection(Optional<RpcChannel> channel, RpcRequest<?> request, long remainingMillis) {
-        if (remainingMillis <= 0) {
-            return Optional.of("the deadline has passed");
-        }
-        if (channel.isEmpty()) {
-            return Optional.of("the endpoint does not exist or too many addresses are in use");
-        }
-        if (pending.size() >= limits().maxPending()) {
-            return Optional.of("too many requests are pending");
-        }
-        long rowLimit = (channel.get().isResponsive(scheduler.nowMillis()) ? RESPONSIVE_LIMIT_FACTOR : 1)
-                * limits().maxPendingBytes();
-        long byteLimit = carriesRows(request) ? rowLimit : 2 * rowLimit;
-        boolean full = channel.get().pendingCount() >= limits().maxPendingPerAddress()
-                || channel.get().pendingBytes() >= byteLimit;
-        return full ? Optional.of("the receiver has too many unanswered requests") : Optional.empty();
-    }
-
-    private static boolean carriesRows(RpcRequest<?> request) {
-        return request instanceof RpcRequest.ToReplica toReplica
-                && toReplica.request() instanceof ReplicaRequest.Accept;
     }
 
     /** See {@link ClusterTransport#suspect}. */
@@ -134,11 +125,9 @@ public final class RpcEndpoint {
     /** Forgets an address whose session has ended, and fails its pending requests at once. */
     public void forget(String address) {
         delays.forget(address);
-        flusher.remove(address).ifPresent(channel -> {
-            channel.close();
-            pending.failWithoutResponse(
-                    entry -> entry.channel() == channel, "the session ended before the response arrived");
-        });
+        flusher.close(address)
+                .ifPresent(channel -> pending.failWithoutResponse(
+                        entry -> entry.channel() == channel, "the session ended before the response arrived"));
     }
 
     void forgetAll(Predicate<String> addresses) {
@@ -227,6 +216,11 @@ public final class RpcEndpoint {
         return flusher.addResponse(to, reply);
     }
 
+    /** Names the limit that is to blame if a response was dropped. */
+    LimitName memoryLimitFor(MessageBatch.Sender to) {
+        return flusher.find(to.address()).map(RpcChannel::memoryLimit).orElse(LimitName.RPC_ADDRESSES);
+    }
+
     private Optional<RpcChannel> openChannel(String address) {
         Optional<RpcEndpoint> local = registry.findLocal(address);
         return local.isEmpty() && EventBusAddresses.isLocal(address)
@@ -244,8 +238,8 @@ public final class RpcEndpoint {
         return metrics;
     }
 
-    public int pendingCount() {
-        return pending.size();
+    public long pendingCount() {
+        return pending.count().used();
     }
 
     BatchWriter.SpareBuffers spareBuffers() {

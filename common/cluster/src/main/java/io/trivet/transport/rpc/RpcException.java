@@ -1,5 +1,8 @@
 package io.trivet.transport.rpc;
 
+import io.trivet.core.limit.LimitName;
+import java.util.Optional;
+
 /** The failure of a request. Only {@link NotSent} guarantees that the request had no effect. */
 public abstract sealed class RpcException extends RuntimeException {
     private RpcException(String reason) {
@@ -23,20 +26,20 @@ public abstract sealed class RpcException extends RuntimeException {
 
     /** The request has certainly not left this node, so it is safe to retry. */
     public static final class NotSent extends RpcException {
-        private final boolean backpressure;
+        private final transient Optional<LimitName> limit;
 
         public NotSent(String reason) {
-            this(reason, false);
+            this(reason, Optional.empty());
         }
 
-        NotSent(String reason, boolean backpressure) {
+        NotSent(String reason, Optional<LimitName> limit) {
             super(reason);
-            this.backpressure = backpressure;
+            this.limit = limit;
         }
 
-        /** Whether the cause is a full queue or memory budget, and the receiver is not suspected to be down. */
-        public boolean isBackpressure() {
-            return backpressure;
+        /** Returns the limit that has refused the request, unless the receiver is suspected to be down. */
+        public Optional<LimitName> limit() {
+            return limit;
         }
     }
 }

@@ -20,7 +20,6 @@ public final class RpcMetrics {
         RESPONSES_UNEXPECTED,
         REQUESTS_RECEIVED,
         REQUESTS_EXPIRED,
-        REQUESTS_REJECTED,
         REQUESTS_FAILED,
         MESSAGES_DROPPED,
         INTERNAL_ERRORS

@@ -1,7 +1,9 @@
 package io.trivet.transport.rpc;
 
 import io.trivet.core.Scheduler.Cancellable;
-import io.trivet.memory.MemoryBudget;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.memory.MemoryBudget.Priority;
 import io.trivet.transport.rpc.RpcMetrics.Count;
 import io.vertx.core.buffer.Buffer;
@@ -27,27 +29,34 @@ final class SendQueue {
     private final RpcEndpoint endpoint;
     private final String address;
     private final ArrayDeque<LargeBatch> waiting = new ArrayDeque<>();
-    private long reservedBytes;
+    private final Limit reserved;
     private int chunksInFlight;
     private boolean closed;
 
-    SendQueue(RpcEndpoint endpoint, String address) {
+    SendQueue(RpcEndpoint endpoint, String address, LimitRegistry limits) {
         this.endpoint = endpoint;
         this.address = address;
+        this.reserved = limits.open(LimitName.RPC_SEND_QUEUE, endpoint.memory().limit() / BUDGET_DIVISOR);
     }
 
     /** The message that crosses the limit is still admitted. Otherwise a large, legal message might never fit. */
     boolean tryReserve(long bytes) {
-        MemoryBudget memory = endpoint.memory();
-        long limit = memory.limit() / BUDGET_DIVISOR;
+        Priority priority = bytes > BatchChunk.SIZE ? Priority.TRANSFER : Priority.SMALL;
         boolean fits = bytes <= TINY_BYTES
-                ? reservedBytes < 2 * limit
-                : reservedBytes < limit
-                        && memory.hasRoom(bytes, bytes > BatchChunk.SIZE ? Priority.TRANSFER : Priority.SMALL);
+                ? reserved.used() < 2 * reserved.max()
+                : !isFull() && endpoint.memory().hasRoom(bytes, priority);
         if (fits) {
             reserve(bytes);
+        } else if (isFull()) {
+            reserved.refuse();
+        } else {
+            endpoint.memory().refuse(priority);
         }
         return fits;
+    }
+
+    boolean isFull() {
+        return !reserved.hasRoom(1);
     }
 
     void release(long bytes) {
@@ -56,13 +65,13 @@ final class SendQueue {
 
     private void reserve(long bytes) {
         if (!closed) {
-            reservedBytes += bytes;
+            reserved.add(bytes);
             endpoint.memory().reserve(bytes);
         }
     }
 
     boolean isEmpty() {
-        return reservedBytes == 0;
+        return reserved.used() == 0;
     }
 
     /** Returns false if the batch has not left this node and never will. */
@@ -108,7 +117,7 @@ final class SendQueue {
     /** Releases all memory now, because the event bus of an ended session may never report its writes. */
     void close() {
         List.copyOf(waiting).forEach(LargeBatch::remove);
-        release(reservedBytes);
+        release(reserved.used());
         closed = true;
     }
 

@@ -3,6 +3,7 @@ package io.trivet.transport.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -29,7 +30,7 @@ final class MessageRoutesTest {
                         test.completeNow();
                     }
                 },
-                new MemoryBudget(3));
+                new MemoryBudget(LimitRegistry.unread(), 3));
         for (int i = 1; i <= 3; i++) {
             assertTrue(inbox.offer(Buffer.buffer("" + i)));
         }
@@ -47,7 +48,7 @@ final class MessageRoutesTest {
                     test.verify(release::await);
                     handled.countDown();
                 },
-                new MemoryBudget(4L << 20));
+                new MemoryBudget(LimitRegistry.unread(), 4L << 20));
         assertTrue(inbox.offer(LARGE));
         test.verify(begun::await);
         // The first message has left the queue, and its handler blocks the event loop.

@@ -107,7 +107,11 @@ public class ProtocolSamples extends RowSamples {
         return List.of(
                 () -> new OperationOutcome.Done(reply()),
                 () -> new OperationOutcome.Found(optional(this::row)),
-                () -> new Rejected(reasons[random.nextInt(reasons.length)], random.nextInt(300) - 1, id()),
+                () -> new Rejected(
+                        reasons[random.nextInt(reasons.length)],
+                        random.nextInt(300) - 1,
+                        id(),
+                        random.nextBoolean() ? "" : "memory"),
                 () -> new OperationOutcome.TooLarge(1 << 20),
                 () -> new StepReply.Observed(
                         number(),

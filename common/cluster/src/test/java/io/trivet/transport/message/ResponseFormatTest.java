@@ -34,6 +34,7 @@ import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.StoredDecision;
 import io.trivet.core.data.WriteReply;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.listing.LanePage;
 import io.trivet.core.listing.SnapshotMark;
 import io.trivet.core.quota.PartitionUse;
@@ -215,7 +216,8 @@ final class ResponseFormatTest {
                 FORMAT,
                 "executed.rejected",
                 Arrays.copyOf(OperationOutcome.Reason.values(), OperationOutcome.Reason.BLOCKED.ordinal() + 1),
-                reason -> executed(new OperationOutcome.Rejected(reason, 30, OPERATION)));
+                reason -> executed(new OperationOutcome.Rejected(reason, 30, OPERATION, "")));
+        add("executed.overloaded", executed(OperationOutcome.Rejected.overloaded(LimitName.CACHED_KEYS)));
         file.addEach(
                 FORMAT,
                 "executed.ended",

@@ -97,7 +97,8 @@ class LargeBatchTest {
         worker.memory.reserve(BUDGET);
         assertTrue(((RpcException.NotSent)
                         reader.send(lane, RpcFixtures.accept(MIB)).cause())
-                .isBackpressure());
+                .limit()
+                .isPresent());
         Future<RpcResponse> confirmed = reader.send(lane, RpcFixtures.confirm());
         network.advance(10);
         assertTrue(confirmed.succeeded());
@@ -108,7 +109,7 @@ class LargeBatchTest {
         IntStream.range(0, 3).forEach(i -> reader.send(lane, RpcFixtures.stored("key")));
         Future<RpcResponse> small = reader.send(lane, RpcFixtures.confirm());
         Future<RpcResponse> large = reader.send(lane, RpcFixtures.stored("key"));
-        Future<Integer> stillWaiting = small.map(response -> reader.endpoint().pendingCount());
+        Future<Long> stillWaiting = small.map(response -> reader.endpoint().pendingCount());
         network.advance(100);
         assertEquals(4, stillWaiting.result());
         assertTrue(large.succeeded());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
 import io.trivet.fixture.VirtualTime;
@@ -32,7 +33,7 @@ class RelayTransportTest {
 
     private final class TestNode implements ClusterTransport, RelayTransport.Nodes {
         private final String prefix;
-        private final MemoryBudget memory = new MemoryBudget(1 << 20);
+        private final MemoryBudget memory = new MemoryBudget(LimitRegistry.unread(), 1 << 20);
         private final RelayTransport relays =
                 new RelayTransport(this, this, new SimScheduler(time, 0, SimWallClock.exact()), Runnable::run, memory);
         private final Map<String, Long> lastHeartbeatAt = new TreeMap<>();

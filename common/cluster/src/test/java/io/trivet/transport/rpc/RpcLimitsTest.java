@@ -5,12 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
+import io.trivet.core.limit.LimitName;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.RpcFixtures.ManualHandler;
-import io.trivet.transport.rpc.RpcMetrics.Count;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,12 +65,13 @@ class RpcLimitsTest {
         assertEquals(0, notSent(send(3, other, RpcFixtures.accept(9_000))));
         send(1, other, RpcFixtures.accept(25_000));
         Future<RpcResponse> one = send(1, other, RpcFixtures.accept(1)).get(0);
-        assertTrue(((RpcException.NotSent) one.cause()).isBackpressure());
+        assertTrue(((RpcException.NotSent) one.cause()).limit().isPresent());
         RpcTestEndpoint silent = remoteNode.openEndpoint("lane1", handler);
         send(1, silent, RpcFixtures.accept(25_000));
         assertFalse(((RpcException.NotSent)
                         send(1, silent, RpcFixtures.accept(1)).get(0).cause())
-                .isBackpressure());
+                .limit()
+                .isPresent());
     }
 
     @Test
@@ -135,7 +135,8 @@ class RpcLimitsTest {
 
     @Test
     void rejectsExcessRequestsAccordingToTheirType() {
-        RpcTestEndpoint busy = network.addNode("w3", SMALL).openEndpoint("lane0", handler);
+        RpcTestNode busyNode = network.addNode("w3", SMALL);
+        RpcTestEndpoint busy = busyNode.openEndpoint("lane0", handler);
         RpcTestEndpoint gateway = remoteNode.openEndpoint("main", RpcFixtures::respondAtOnce);
         for (int i = 0; i < 4; i++) {
             gateway.send(busy, new RpcRequest.Ping());
@@ -146,10 +147,12 @@ class RpcLimitsTest {
         network.advance(10);
 
         RpcResponse.Executed executed = (RpcResponse.Executed) operation.result();
-        assertEquals(Rejected.because(Reason.OVERLOADED), executed.response().outcome());
+        assertEquals(
+                Rejected.overloaded(LimitName.RPC_RECEIVED_REQUESTS),
+                executed.response().outcome());
         assertFalse(toReplica.isComplete());
         assertInstanceOf(RpcException.RemoteFailure.class, other.cause());
-        assertEquals(3, busy.count(Count.REQUESTS_REJECTED));
+        assertEquals(3, busyNode.memory.limits().refusals(LimitName.RPC_RECEIVED_REQUESTS));
         assertEquals(4, handler.requests.size());
     }
 

@@ -1,5 +1,6 @@
 package io.trivet.transport.rpc;
 
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
 import io.trivet.memory.MemoryBudget;
@@ -21,7 +22,7 @@ final class RpcTestNode implements ClusterTransport {
     private final String session = "s1";
 
     RpcTestNode(RpcTestNetwork network, String node, RpcLimits limits, long budget, int clock) {
-        this.memory = new MemoryBudget(budget);
+        this.memory = new MemoryBudget(LimitRegistry.unread(), budget);
         this.network = network;
         this.node = node;
         this.clock = clock;

@@ -6,6 +6,9 @@ import io.trivet.core.backup.BackupResponse.Status;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.protocol.KeyInDoubtException;
 import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.vertx.core.Future;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -27,7 +30,8 @@ public final class BackupRequestHandler {
 
     private final Scheduler scheduler;
     private final Supplier<Optional<LaneReplicas>> replicas;
-    private final OutdatedKeys.Budget budget;
+    private final Limit budget;
+    private final Limit backupCount;
     private final Map<UUID, Backup> backups = new LinkedHashMap<>();
 
     private static final class Backup {
@@ -36,10 +40,15 @@ public final class BackupRequestHandler {
     }
 
     /** @param replicas returns empty while the lane has none */
-    public BackupRequestHandler(Scheduler scheduler, Supplier<Optional<LaneReplicas>> replicas, long maxOutdatedBytes) {
+    public BackupRequestHandler(
+            Scheduler scheduler,
+            LimitRegistry limits,
+            Supplier<Optional<LaneReplicas>> replicas,
+            long maxOutdatedBytes) {
         this.scheduler = scheduler;
         this.replicas = replicas;
-        this.budget = new OutdatedKeys.Budget(maxOutdatedBytes);
+        this.budget = limits.open(LimitName.BACKUP_CHANGES, maxOutdatedBytes);
+        this.backupCount = limits.open(LimitName.BACKUP_SESSIONS, MAX_BACKUPS);
     }
 
     public Future<BackupResponse> handle(BackupRequest request) {
@@ -87,7 +96,7 @@ public final class BackupRequestHandler {
 
     private Status start(BackupRequest request, Leader leader) {
         boolean known = backups.containsKey(request.backup());
-        if (!leader.leadership().isVerified() || !known && backups.size() >= MAX_BACKUPS) {
+        if (!leader.leadership().isVerified() || !known && !backupCount.tryTake(1)) {
             return Status.NOT_NOW;
         }
         if (!known) {
@@ -104,7 +113,8 @@ public final class BackupRequestHandler {
 
     /** The largest session is likely to belong to a gateway that has died. */
     private void limitMemory() {
-        while (budget.isExceeded()) {
+        while (!budget.hasRoom(0)) {
+            budget.refuse();
             backups.values().stream()
                     .flatMap(backup -> backup.sessions.values().stream())
                     .max(Comparator.comparingInt(BackupSession::outdatedKeys))
@@ -128,6 +138,7 @@ public final class BackupRequestHandler {
     private void end(UUID id) {
         Optional.ofNullable(backups.remove(id))
                 .ifPresent(backup -> List.copyOf(backup.sessions.values()).forEach(BackupSession::close));
+        backupCount.set(backups.size());
     }
 
     private static Future<BackupResponse> respond(Status status) {

@@ -1,6 +1,7 @@
 package io.trivet.core.backup;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.limit.Limit;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -12,7 +13,7 @@ final class OutdatedKeys {
     /** The estimated size of an entry without its key and value, both in memory and in a response. */
     private static final int ENTRY_BYTES = 128;
 
-    private final Budget budget;
+    private final Limit budget;
 
     /** The estimated size of each key's value. */
     private final Map<Bytes, Integer> waiting = new LinkedHashMap<>();
@@ -22,26 +23,14 @@ final class OutdatedKeys {
 
     private long takenBy;
 
-    /** The memory for the outdated keys of one lane. */
-    static final class Budget {
-        private long freeBytes;
-
-        Budget(long bytes) {
-            this.freeBytes = bytes;
-        }
-
-        boolean isExceeded() {
-            return freeBytes < 0;
-        }
-    }
-
-    OutdatedKeys(Budget budget) {
+    /** @param budget the memory for the outdated keys of one lane */
+    OutdatedKeys(Limit budget) {
         this.budget = budget;
     }
 
     void add(Bytes key, int valueBytes) {
         if (waiting.put(key, valueBytes) == null) {
-            budget.freeBytes -= weight(key);
+            budget.add(weight(key));
         }
     }
 
@@ -84,7 +73,7 @@ final class OutdatedKeys {
     }
 
     private void drop(Map<Bytes, Integer> keys) {
-        keys.keySet().forEach(key -> budget.freeBytes += weight(key));
+        keys.keySet().forEach(key -> budget.release(weight(key)));
         keys.clear();
     }
 

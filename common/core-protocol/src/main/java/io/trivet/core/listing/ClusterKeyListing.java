@@ -234,6 +234,7 @@ public final class ClusterKeyListing implements KeyListing {
 
         private final Promise<PageMerger> done = Promise.promise();
         private int missing;
+        private String lastFailure = "";
 
         PageRequest(Query query, Routes routes, long deadline, long snapshotId, boolean inShares) {
             this.firstRoutes = routes;
@@ -248,7 +249,8 @@ public final class ClusterKeyListing implements KeyListing {
         Future<PageMerger> start() {
             Scheduler.Cancellable timer = scheduler.schedule(
                     millisLeft(),
-                    () -> fail("Cannot list keys: no leader is ready for " + missing + " of the partitions."));
+                    () -> fail("Cannot list keys: no leader is ready for " + missing + " of the partitions."
+                            + lastFailure));
             fetch(firstRoutes);
             return done.future().onComplete(result -> timer.cancel());
         }
@@ -271,7 +273,10 @@ public final class ClusterKeyListing implements KeyListing {
             send(worker, asked, Math.min(FIRST_REPEAT_MILLIS, 1 + query.timeoutMillis() / 2), response);
             search.whileLeading(worker, partitions, response.future())
                     .onFailure(response::tryFail)
-                    .onFailure(cause -> retry(partitions))
+                    .onFailure(cause -> {
+                        lastFailure = " The last failure was: " + cause.getMessage() + ".";
+                        retry(partitions);
+                    })
                     .onSuccess(page -> {
                         merger.add(page);
                         List<Integer> unserved = partitions.stream()

@@ -8,6 +8,9 @@ import io.trivet.core.consensus.tracking.WriteObservers;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.Row;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.vertx.core.Future;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -39,11 +42,14 @@ final class FolderCache {
     /** When the folders that were listed recently may be loaded, by the hash of the prefix. */
     private final Map<Integer, Long> candidates = new HashMap<>();
 
-    private long bytes;
+    private final Limit memory;
+    private final int maxKeys;
 
-    FolderCache(StoredKeys stored, Scheduler scheduler) {
+    FolderCache(StoredKeys stored, Scheduler scheduler, LimitRegistry registry, ConsensusSettings.Limits limits) {
         this.stored = stored;
         this.scheduler = scheduler;
+        this.memory = registry.open(LimitName.CACHED_FOLDERS, limits.cache().laneBytes() / MEMORY_DIVISOR);
+        this.maxKeys = limits.pageSize();
     }
 
     /** Returns the folder that has all keys of the query, and loads it if that is worthwhile. */
@@ -89,10 +95,10 @@ final class FolderCache {
         }
         byPrefix.put(prefix, folder);
         byLastUse.add(folder);
-        bytes += folder.bytes();
+        memory.add(folder.bytes());
         leaders.leaders().forEach(this::observe);
         int valueBytes = query.includeValues() ? MAX_FOLDER_BYTES : 0;
-        stored.read(leaders, KeySpan.of(prefix, Bytes.EMPTY), limitsOf(folder).pageSize(), valueBytes)
+        stored.read(leaders, KeySpan.of(prefix, Bytes.EMPTY), maxKeys, valueBytes)
                 .onSuccess(page -> onLoaded(folder, page))
                 .onFailure(cause -> evict(folder))
                 .onComplete(ended -> folder.endLoad());
@@ -141,14 +147,14 @@ final class FolderCache {
         if (!byLastUse.contains(folder)) {
             return;
         }
-        bytes -= folder.bytes();
+        memory.release(folder.bytes());
         change.run();
-        bytes += folder.bytes();
-        ConsensusSettings.Limits limits = limitsOf(folder);
-        if (folder.keyCount() > limits.pageSize() || folder.bytes() > MAX_FOLDER_BYTES) {
+        memory.add(folder.bytes());
+        if (folder.keyCount() > maxKeys || folder.bytes() > MAX_FOLDER_BYTES) {
             evict(folder);
         }
-        while (bytes > limits.cache().laneBytes() / MEMORY_DIVISOR) {
+        while (!memory.hasRoom(0)) {
+            memory.overflow();
             evict(eldest());
         }
     }
@@ -166,11 +172,7 @@ final class FolderCache {
     private void drop(CachedFolder folder) {
         if (byLastUse.remove(folder)) {
             byPrefix.remove(folder.prefix());
-            bytes -= folder.bytes();
+            memory.release(folder.bytes());
         }
-    }
-
-    private static ConsensusSettings.Limits limitsOf(CachedFolder folder) {
-        return folder.leaders().env().settings().limits();
     }
 }

@@ -3,6 +3,7 @@ package io.trivet.core.listing;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.consensus.replica.LaneReplicas;
@@ -11,6 +12,7 @@ import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -58,10 +60,14 @@ public final class LaneKeyListing {
     private long lastOwnMark = LaneQuery.OWN_MARK;
 
     /** @param replicas returns empty while the lane has none */
-    public LaneKeyListing(Supplier<Optional<LaneReplicas>> replicas, Scheduler scheduler) {
-        this.snapshots = new LaneSnapshots(scheduler);
+    public LaneKeyListing(
+            Supplier<Optional<LaneReplicas>> replicas,
+            Scheduler scheduler,
+            LimitRegistry limits,
+            ConsensusSettings settings) {
+        this.snapshots = new LaneSnapshots(scheduler, limits);
         this.stored = new StoredKeys(() -> replicas.get().orElseThrow().storage());
-        this.folders = new FolderCache(stored, scheduler);
+        this.folders = new FolderCache(stored, scheduler, limits, settings.limits());
         this.replicas = replicas;
         this.scheduler = scheduler;
         this.lastLeaders = new LeaderGroup(List.of(), this::verifiedLeader, scheduler);

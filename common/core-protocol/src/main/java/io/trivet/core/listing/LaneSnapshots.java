@@ -11,6 +11,9 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TransactionStep;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.sharing.SharedKeyRules;
 import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
@@ -40,6 +43,7 @@ final class LaneSnapshots {
     private static final int MAX_HOLD_WEIGHT = 3;
 
     private final Scheduler scheduler;
+    private final Limit memory;
     private final Map<Long, Mark> marks = new LinkedHashMap<>();
     private final Map<Long, Promise<Void>> holds = new LinkedHashMap<>();
     private Scheduler.Cancellable holdTimer = () -> {};
@@ -47,10 +51,10 @@ final class LaneSnapshots {
     private int holdWeight;
     private long restEnd;
     private long nextHoldAt;
-    private long totalBytes;
 
-    LaneSnapshots(Scheduler scheduler) {
+    LaneSnapshots(Scheduler scheduler, LimitRegistry limits) {
         this.scheduler = scheduler;
+        this.memory = limits.open(LimitName.SNAPSHOT_MEMORY, MAX_BYTES);
         this.restEnd = scheduler.nowMillis();
         this.nextHoldAt = restEnd;
     }
@@ -125,7 +129,7 @@ final class LaneSnapshots {
             mark.group.leaders().forEach(leader -> leader.observers().remove(mark));
             mark.timer.cancel();
             mark.listable = false;
-            totalBytes -= mark.bytes;
+            memory.release(mark.bytes);
         }
     }
 
@@ -188,8 +192,9 @@ final class LaneSnapshots {
         /** One costly snapshot must not end the others. Among equal marks, the oldest is likely to be abandoned. */
         private void count(long more) {
             bytes += more;
-            totalBytes += more;
-            while (totalBytes > MAX_BYTES) {
+            memory.add(more);
+            while (!memory.hasRoom(0)) {
+                memory.refuse();
                 Mark largest = Collections.max(marks.values(), Comparator.comparingLong(mark -> mark.bytes));
                 drop(largest.query.snapshotId());
             }

@@ -9,6 +9,8 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.TransactionStep;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.routing.GatewayResult.NotApplied;
 import io.trivet.core.routing.GatewayResult.Reason;
 import io.trivet.core.topology.ClusterMap;
@@ -43,7 +45,7 @@ public final class Gateway {
     /** The number of running operations per id. A client may submit the same id several times at once. */
     private final TreeMap<OperationId, Integer> pendingIds = new TreeMap<>();
 
-    private int inFlight;
+    private final Limit inFlight;
 
     /**
      * @param number identifies this gateway's session, so that rows can tell its operations from those of others
@@ -55,6 +57,7 @@ public final class Gateway {
         this.scheduler = scheduler;
         this.random = random;
         this.workers = workers;
+        this.inFlight = workers.limits().open(LimitName.GATEWAY_OPERATIONS, settings.maxInFlight());
         this.idClock = new OperationIdClock(scheduler, random);
         this.attemptTimeout = new AttemptTimeout(settings.attempts(), scheduler);
         this.suspects = new SuspectWorkers(
@@ -86,8 +89,9 @@ public final class Gateway {
         if (isUnavailable(operation.key())) {
             return refused(id, Reason.NO_QUORUM);
         }
-        if (inFlight() >= settings.maxInFlight()) {
-            return refused(id, Reason.OVERLOADED);
+        if (!inFlight.hasRoom(1)) {
+            return Future.succeededFuture(
+                    NotApplied.overloaded(id, inFlight.refuse().label()));
         }
         return new OperationDriver(this, operation, id).start();
     }
@@ -121,18 +125,18 @@ public final class Gateway {
         return random.getAsLong();
     }
 
-    public int inFlight() {
-        return inFlight;
+    long inFlight() {
+        return inFlight.used();
     }
 
     void addPending(OperationId id) {
         pendingIds.merge(id, 1, Integer::sum);
-        inFlight++;
+        inFlight.add(1);
     }
 
     void removePending(OperationId id) {
         pendingIds.computeIfPresent(id, (same, count) -> count == 1 ? null : count - 1);
-        inFlight--;
+        inFlight.release(1);
     }
 
     /** Rows may forget this gateway's ids below the returned id, because those operations have finished. */

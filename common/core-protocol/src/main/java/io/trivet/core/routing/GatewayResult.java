@@ -32,10 +32,15 @@ public sealed interface GatewayResult {
      * This submission was not applied and never will be. An earlier one with the same client id may have been.
      *
      * @param newestId the key's newest id if the leader found {@code id} too old, and otherwise {@code NONE}
+     * @param limit with {@link Reason#OVERLOADED}, the label of the limit that was reached
      */
-    record NotApplied(OperationId id, Reason reason, OperationId newestId) implements GatewayResult {
+    record NotApplied(OperationId id, Reason reason, OperationId newestId, String limit) implements GatewayResult {
         public NotApplied(OperationId id, Reason reason) {
-            this(id, reason, OperationId.NONE);
+            this(id, reason, OperationId.NONE, "");
+        }
+
+        public static NotApplied overloaded(OperationId id, String limit) {
+            return new NotApplied(id, Reason.OVERLOADED, OperationId.NONE, limit);
         }
     }
 

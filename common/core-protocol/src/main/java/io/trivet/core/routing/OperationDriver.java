@@ -48,6 +48,7 @@ final class OperationDriver {
     private Optional<Attempt> awaited = Optional.empty();
 
     private Reason reasonAtDeadline = Reason.DEADLINE;
+    private String refusingLimit = "";
     private Cancellable nextStep = () -> {};
     private Cancellable deadlineTimer = () -> {};
 
@@ -164,9 +165,10 @@ final class OperationDriver {
         }
         if (isAwaited(attempt)
                 && cause instanceof WorkerClient.NeverSentException neverSent
-                && neverSent.isQueueFull()) {
+                && neverSent.limit().isPresent()) {
             // The worker is alive but busy. A failover would only add load.
             reasonAtDeadline = Reason.OVERLOADED;
+            refusingLimit = neverSent.limit().get().label();
             schedule(backoff.nextPauseMillis(), this::sendToLeader);
         } else if (isAwaited(attempt)) {
             gateway.suspects.onTimeout(attempt.worker());
@@ -207,6 +209,7 @@ final class OperationDriver {
     }
 
     private void onRejected(Attempt attempt, Rejected rejection) {
+        refusingLimit = rejection.limit();
         reasonAtDeadline = switch (rejection.reason()) {
             case OVERLOADED -> Reason.OVERLOADED;
             case DAMAGED -> Reason.DAMAGED;
@@ -333,7 +336,8 @@ final class OperationDriver {
         finish(
                 retrySafety.isOutcomeUnknown()
                         ? new Unknown(retrySafety.id())
-                        : new NotApplied(retrySafety.id(), reason, newestId));
+                        : new NotApplied(
+                                retrySafety.id(), reason, newestId, reason == Reason.OVERLOADED ? refusingLimit : ""));
     }
 
     private void finish(GatewayResult result) {

@@ -3,8 +3,11 @@ package io.trivet.core.routing;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.WorkerHealth;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
+import java.util.Optional;
 
 /** Sends a gateway's requests to the workers. */
 public interface WorkerClient {
@@ -28,27 +31,29 @@ public interface WorkerClient {
         return WorkerHealth.ALL_HEALTHY;
     }
 
+    default LimitRegistry limits() {
+        return LimitRegistry.unread();
+    }
+
     /** Fetches the newest cluster map that is available to this node. */
     Future<ClusterMap> fetchNewestMap();
 
     /** The request certainly never left this node. If there is any doubt, use another exception. */
     final class NeverSentException extends RuntimeException {
-        private final boolean queueFull;
+        private final transient Optional<LimitName> limit;
 
         public NeverSentException(String message) {
-            this(message, false);
+            this(message, Optional.empty());
         }
 
-        /**
-         * @param queueFull the worker is responsive, but has too many outstanding requests
-         */
-        public NeverSentException(String message, boolean queueFull) {
+        /** @param limit the limit that is reached, if the worker itself is responsive */
+        public NeverSentException(String message, Optional<LimitName> limit) {
             super(message, null, false, false);
-            this.queueFull = queueFull;
+            this.limit = limit;
         }
 
-        boolean isQueueFull() {
-            return queueFull;
+        Optional<LimitName> limit() {
+            return limit;
         }
     }
 }

@@ -2,6 +2,9 @@ package io.trivet.core.watch;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +21,8 @@ import java.util.TreeMap;
  */
 final class ChangeBuffer {
     private final WatchFeed.Limits limits;
+    private final LimitRegistry scope;
+    private final Limit bytes;
     private final Ballot firstBallot;
     /** By sequence number. The changes that a scan has found have negative numbers. */
     private final NavigableMap<Long, Change> changes = new TreeMap<>();
@@ -27,7 +32,7 @@ final class ChangeBuffer {
     private long evictedSequence;
     private long newestSequence;
     private long scannedSequence;
-    private long totalBytes;
+
     /** If present, the buffer holds every key that was written under this or a later ballot. */
     private Optional<Ballot> scannedSince = Optional.empty();
 
@@ -51,12 +56,18 @@ final class ChangeBuffer {
     /**
      * @param sequence must exceed all earlier numbers of the lane, so that no position of an older buffer matches
      */
-    ChangeBuffer(WatchFeed.Limits limits, Ballot ballot, long sequence) {
+    ChangeBuffer(LimitRegistry scope, WatchFeed.Limits limits, Ballot ballot, long sequence) {
+        this.scope = scope;
+        this.bytes = scope.open(LimitName.WATCH_HISTORY, limits.maxBytes());
         this.limits = limits;
         this.firstBallot = ballot;
         this.lastBallot = ballot;
         this.evictedSequence = sequence;
         this.newestSequence = sequence;
+    }
+
+    void close() {
+        scope.close();
     }
 
     void onBallotRenewed(Ballot to) {
@@ -70,13 +81,14 @@ final class ChangeBuffer {
 
     private void put(long sequence, Change change) {
         Optional.ofNullable(sequences.put(change.key(), sequence))
-                .ifPresent(old -> totalBytes -= changes.remove(old).estimatedBytes());
+                .ifPresent(old -> bytes.release(changes.remove(old).estimatedBytes()));
         changes.put(sequence, change);
-        totalBytes += change.estimatedBytes();
+        bytes.add(change.estimatedBytes());
     }
 
     private void enforceLimits() {
-        while (changes.size() > limits.maxKeys() || totalBytes > limits.maxBytes()) {
+        while (changes.size() > limits.maxKeys() || !bytes.hasRoom(0)) {
+            bytes.overflow();
             evictEldest();
         }
     }
@@ -84,7 +96,7 @@ final class ChangeBuffer {
     private void evictEldest() {
         Map.Entry<Long, Change> evicted = changes.pollFirstEntry();
         sequences.remove(evicted.getValue().key());
-        totalBytes -= evicted.getValue().estimatedBytes();
+        bytes.release(evicted.getValue().estimatedBytes());
         evictedSequence = Math.max(evictedSequence, evicted.getKey());
         scannedSince = Optional.empty();
     }

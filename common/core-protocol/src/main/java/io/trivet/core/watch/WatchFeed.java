@@ -7,6 +7,9 @@ import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.watch.ChangeBatch.PartitionChanges;
 import io.trivet.core.watch.ChangePoll.PartitionPosition;
 import io.vertx.core.Future;
@@ -42,6 +45,9 @@ public final class WatchFeed {
 
     private final Scheduler scheduler;
     private final Limits limits;
+    private final LimitRegistry registry;
+    private final Limit waitingPolls;
+    private final Limit prefixScans;
     private final WatchedKeyExpiry expiry;
     private final Map<Integer, WatchedPartition> watched = new TreeMap<>();
     private final Map<String, WaitingPoll> waiting = new TreeMap<>();
@@ -50,9 +56,12 @@ public final class WatchFeed {
     private long sequence = 1;
     private long nextFlushAt = Long.MIN_VALUE;
 
-    public WatchFeed(Scheduler scheduler, Limits limits) {
+    public WatchFeed(Scheduler scheduler, LimitRegistry registry, Limits limits) {
         this.scheduler = scheduler;
         this.limits = limits;
+        this.registry = registry;
+        this.waitingPolls = registry.open(LimitName.WATCH_POLLS, MAX_WAITING_POLLS);
+        this.prefixScans = registry.open(LimitName.WATCH_SCANS, MAX_RUNNING_PREFIX_SCANS);
         this.expiry = new WatchedKeyExpiry(scheduler, () -> replicas.get(), limits);
     }
 
@@ -85,7 +94,7 @@ public final class WatchFeed {
             return;
         }
         if (scheduler.nowMillis() - entry.polledAt > KEEP_MILLIS) {
-            watched.remove(partition);
+            stopBuffering(partition);
             return;
         }
         Change change = Change.of(key, row, limits.maxValueBytes());
@@ -117,9 +126,14 @@ public final class WatchFeed {
 
     public void onLeadershipEnded(int partition) {
         expiry.onLeadershipEnded(partition);
-        if (watched.remove(partition) != null) {
+        if (watched.containsKey(partition)) {
+            stopBuffering(partition);
             respondToAllSoon();
         }
+    }
+
+    private void stopBuffering(int partition) {
+        watched.remove(partition).buffer.close();
     }
 
     public void onVerified(int partition) {
@@ -135,7 +149,7 @@ public final class WatchFeed {
     }
 
     private Future<ChangeBatch> longPoll(String caller, ChangePoll poll) {
-        if (waiting.size() >= MAX_WAITING_POLLS && !waiting.containsKey(caller)) {
+        if (!waiting.containsKey(caller) && !waitingPolls.tryTake(1)) {
             return Future.failedFuture("poll rejected: too many gateways are already waiting for changes");
         }
         WaitingPoll entry = new WaitingPoll(poll, Promise.promise());
@@ -149,7 +163,9 @@ public final class WatchFeed {
             // Otherwise the timer keeps the response and its values in memory until the timeout.
             entry.response.future().onComplete(result -> timeout.cancel());
         }
-        return entry.response.future().onComplete(result -> waiting.remove(caller, entry));
+        return entry.response
+                .future()
+                .onComplete(result -> waitingPolls.release(waiting.remove(caller, entry) ? 1 : 0));
     }
 
     /** Responds without waiting for new changes, but first runs any scans that are needed. */
@@ -215,8 +231,8 @@ public final class WatchFeed {
         // A new buffer takes a new sequence number, because changes since the previous buffer were not counted.
         WatchedPartition entry = watched.computeIfAbsent(
                 partition,
-                first -> new WatchedPartition(
-                        new ChangeBuffer(limits, leader.leadership().ballot(), ++sequence)));
+                first -> new WatchedPartition(new ChangeBuffer(
+                        registry.newScope(), limits, leader.leadership().ballot(), ++sequence)));
         entry.polledAt = scheduler.nowMillis();
         ChangeBuffer.Lookup lookup =
                 entry.buffer.changesSince(from.position(), response.poll.keys(), response.remainingBytes());
@@ -269,14 +285,15 @@ public final class WatchFeed {
         Optional<PrefixScan> shared = Stream.concat(entry.lastPrefixScan.stream(), entry.runningScans.stream())
                 .filter(last -> last.prefix.equals(prefix) && last.since.equals(since))
                 .findFirst();
-        if (shared.isEmpty() && runningPrefixScans() >= MAX_RUNNING_PREFIX_SCANS) {
+        if (shared.isEmpty() && !prefixScans.hasRoom(1)) {
+            prefixScans.refuse();
             return Future.succeededFuture();
         }
         PrefixScan scan = shared.orElseGet(
                 () -> new PrefixScan(prefix, since, entry.buffer.position(), findRows(leader, prefix, since)));
-        entry.runningScans.add(scan);
+        prefixScans.add(entry.runningScans.add(scan) ? 1 : 0);
         return scan.rows.transform(rows -> {
-            entry.runningScans.remove(scan);
+            prefixScans.release(entry.runningScans.remove(scan) ? 1 : 0);
             entry.lastPrefixScan = Optional.of(scan);
             if (rows.failed() || !canScan(partition, entry, leader) || !entry.buffer.reaches(scan.start)) {
                 entry.lastPrefixScan = Optional.empty();
@@ -287,12 +304,6 @@ public final class WatchFeed {
             }
             return Future.succeededFuture();
         });
-    }
-
-    private int runningPrefixScans() {
-        return watched.values().stream()
-                .mapToInt(each -> each.runningScans.size())
-                .sum();
     }
 
     private Future<Optional<List<Change>>> findRows(Leader leader, Bytes prefix, Ballot since) {

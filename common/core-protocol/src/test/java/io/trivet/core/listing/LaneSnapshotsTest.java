@@ -11,6 +11,7 @@ import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.listing.SnapshotMark.Step;
 import io.trivet.core.topology.ClusterMap;
 import java.util.List;
@@ -26,7 +27,7 @@ final class LaneSnapshotsTest {
     private final LaneResources lane =
             new LaneResources(ConsensusFixtures.isolatedEnvironment(scheduler, ConsensusSettings.DEFAULT));
     private final Leader leader = new Leader(lane, 0, MAP.config(0), BALLOT, new BallotGenerator(1, BALLOT));
-    private final LaneSnapshots snapshots = new LaneSnapshots(scheduler);
+    private final LaneSnapshots snapshots = new LaneSnapshots(scheduler, LimitRegistry.unread());
 
     @Test
     void eachOfTheFirstThreeSnapshotsLengthensTheRest() {

@@ -22,6 +22,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.listing.KeyListing.Page;
 import io.trivet.core.listing.KeyListing.Query;
 import io.trivet.core.routing.Gateway;
@@ -83,7 +84,7 @@ final class ListingCluster implements ListingTransport, WorkerClient {
             LaneReplicas lane = LaneReplicas.open(environment(worker, settings), countingStorage(), any -> true)
                     .result();
             replicas.add(lane);
-            listings.add(new LaneKeyListing(() -> Optional.of(lane), scheduler));
+            listings.add(new LaneKeyListing(() -> Optional.of(lane), scheduler, LimitRegistry.unread(), settings));
         }
         replicas.forEach(lane -> lane.applyMap(map));
         Gateway gateway = new Gateway(1, GatewaySettings.DEFAULTS, scheduler, () -> 1, this);

@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.limit.LimitName;
 import io.vertx.core.Future;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SuspectWorkersTest {
@@ -73,7 +75,10 @@ class SuspectWorkersTest {
         Future<GatewayResult> result = fixture.gateway.submit(PUT);
         while (!result.isComplete()) {
             fixture.last().assertIs(0, false, false);
-            fixture.last().answer().tryFail(new WorkerClient.NeverSentException("the send queue is full", true));
+            fixture.last()
+                    .answer()
+                    .tryFail(new WorkerClient.NeverSentException(
+                            "the send queue is full", Optional.of(LimitName.RPC_SEND_QUEUE)));
             fixture.advance(1);
         }
         GatewayFixture.assertNotApplied(GatewayResult.Reason.OVERLOADED, result);

@@ -7,6 +7,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.watch.ChangeBuffer.Lookup;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,7 @@ class ChangeBufferTest {
     private static final int PLENTY = 1 << 20;
     private static final WatchFeed.Limits THREE = new WatchFeed.Limits(3, PLENTY, 0);
 
-    private final ChangeBuffer buffer = new ChangeBuffer(THREE, OWN, 10);
+    private final ChangeBuffer buffer = new ChangeBuffer(LimitRegistry.unread(), THREE, OWN, 10);
 
     private static Change change(String key, Ballot ballot, long step) {
         RowStamp stamp = new RowStamp(ballot, step);
@@ -165,7 +166,7 @@ class ChangeBufferTest {
 
     @Test
     void evictsBySize() {
-        ChangeBuffer small = new ChangeBuffer(new WatchFeed.Limits(100, 200, 0), OWN, 10);
+        ChangeBuffer small = new ChangeBuffer(LimitRegistry.unread(), new WatchFeed.Limits(100, 200, 0), OWN, 10);
         for (int sequence = 11; sequence < 50; sequence++) {
             small.add(change("key" + sequence, OWN, sequence));
         }

@@ -13,8 +13,6 @@ import java.util.Set;
 
 /** Shares memory and the event loop among all event streams on that loop. */
 final class EventStreamGroup {
-    private static final int CLIENT_MEMORY_DIVISOR = 4;
-
     /**
      * The streams get this part of their memory even if other work has filled the node's budget. Otherwise one such
      * moment would end every stream, although that frees almost nothing.
@@ -43,9 +41,9 @@ final class EventStreamGroup {
     private final Set<EventStream> due = new LinkedHashSet<>();
     private boolean roundScheduled;
 
-    EventStreamGroup(Scheduler scheduler, MemoryBudget clients) {
+    EventStreamGroup(Scheduler scheduler, MemoryBudget memory) {
         this.scheduler = scheduler;
-        this.memory = clients.part(clients.limit() / CLIENT_MEMORY_DIVISOR);
+        this.memory = memory;
     }
 
     void opened(EventStream stream) {

@@ -38,6 +38,12 @@ public final class ProblemException extends RuntimeException {
         return new ProblemException(ProblemType.MALFORMED_PARAMETER, detail);
     }
 
+    /** @param limit the label of the limit that has refused the request */
+    public static ProblemException overloaded(String limit, String detail) {
+        return new ProblemException(ProblemType.OVERLOADED, "The limit '" + limit + "' is reached. " + detail)
+                .withField("limit", limit);
+    }
+
     public static boolean hasType(Throwable failure, ProblemType type) {
         return failure instanceof ProblemException problem && problem.type == type;
     }

@@ -61,7 +61,7 @@ public final class OutcomeMapper {
             LOG.atDebug()
                     .addKeyValue(OPERATION, notApplied.id())
                     .log("A write was not applied: {}", notApplied.reason());
-            ProblemException problem = withId(notDone(notApplied.reason(), clientChoseId), notApplied.id());
+            ProblemException problem = withId(notDone(notApplied, clientChoseId), notApplied.id());
             // Without this time, a client with a slower clock than other writers could never write a hot key.
             long newestMillis = notApplied.newestId().timeMillis();
             return newestMillis == 0 ? problem : problem.withField("newest_time_ms", newestMillis);
@@ -75,9 +75,10 @@ public final class OutcomeMapper {
         if (result instanceof GatewayResult.Found found) {
             return found;
         }
-        GatewayResult.Reason reason =
-                result instanceof NotApplied notApplied ? notApplied.reason() : GatewayResult.Reason.DEADLINE;
-        throw withId(notRead(reason), result.id());
+        NotApplied refusal = result instanceof NotApplied notApplied
+                ? notApplied
+                : new NotApplied(result.id(), GatewayResult.Reason.DEADLINE);
+        throw withId(notRead(refusal), result.id());
     }
 
     /** Turns an {@link UnavailableException} into a 503 and leaves other failures unchanged. */
@@ -185,9 +186,9 @@ public final class OutcomeMapper {
                 .withHeader(ApiHeaders.VERSION, Long.toString(reply.version()));
     }
 
-    private static ProblemException notDone(GatewayResult.Reason reason, boolean clientChoseId) {
-        return switch (reason) {
-            case OVERLOADED -> overloaded();
+    private static ProblemException notDone(NotApplied refusal, boolean clientChoseId) {
+        return switch (refusal.reason()) {
+            case OVERLOADED -> overloaded(refusal.limit());
             case DAMAGED -> damaged();
             case NO_QUORUM ->
                 new ProblemException(
@@ -231,10 +232,12 @@ public final class OutcomeMapper {
                         + " use 'trivet refill' on the workers that 'trivet doctor' names, one at a time.");
     }
 
-    private static ProblemException overloaded() {
-        return new ProblemException(
-                ProblemType.OVERLOADED,
-                "The cluster is overloaded. Nothing was changed. Retry in a second, or use another node.");
+    /** @param limit empty if a key is only waiting for its new home among linked sites */
+    private static ProblemException overloaded(String limit) {
+        String detail = "The cluster is overloaded. Nothing was changed. Retry in a second, or use another node.";
+        return limit.isEmpty()
+                ? new ProblemException(ProblemType.OVERLOADED, detail)
+                : ProblemException.overloaded(limit, detail);
     }
 
     private static ProblemException damaged() {
@@ -245,12 +248,13 @@ public final class OutcomeMapper {
                         + " If none can return, run 'trivet scrub --resolve', which keeps the newest readable value.");
     }
 
-    private static ProblemException notRead(GatewayResult.Reason reason) {
+    private static ProblemException notRead(NotApplied refusal) {
+        GatewayResult.Reason reason = refusal.reason();
         if (reason == GatewayResult.Reason.DAMAGED) {
             return damaged();
         }
         if (reason == GatewayResult.Reason.OVERLOADED) {
-            return overloaded();
+            return overloaded(refusal.limit());
         }
         return new ProblemException(
                 ProblemType.UNAVAILABLE,

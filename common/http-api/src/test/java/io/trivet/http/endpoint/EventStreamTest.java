@@ -8,6 +8,8 @@ import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.ChangeBatch.PartitionChanges;
 import io.trivet.core.watch.WatchEvent;
@@ -29,8 +31,9 @@ class EventStreamTest {
     private static final String LONG_TEXT = "id: " + "x".repeat(100_000) + "\n\n";
 
     private final ManualScheduler scheduler = new ManualScheduler();
-    private final MemoryBudget memory = new MemoryBudget(4 << 20);
-    private final EventStreamGroup streams = new EventStreamGroup(scheduler, memory);
+    private final MemoryBudget memory = new MemoryBudget(LimitRegistry.unread(), 4 << 20);
+    private final EventStreamGroup streams =
+            new EventStreamGroup(scheduler, memory.part(LimitName.HTTP_EVENT_MEMORY, 1 << 20));
     private final EventEncoder encoder = new EventEncoder();
 
     private final class Client {

@@ -16,6 +16,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.TransactionStep;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.link.LinkRequest;
 import io.trivet.core.link.LinkRequestHandler;
 import io.trivet.core.link.PullPage;
@@ -58,7 +59,11 @@ public final class SimLane implements StallDetectingStorage.Listener {
         this.index = index;
         this.linkRequests = cluster.world().site().map(site -> new LinkRequestHandler(() -> replicas, site.settings()));
         this.latency = new ReplicaLatency(process.time(), () -> RoundTrips.NONE);
-        this.listing = new LaneKeyListing(() -> replicas, process.time());
+        this.listing = new LaneKeyListing(
+                () -> replicas,
+                process.time(),
+                LimitRegistry.unread(),
+                cluster.profile().settings());
         this.store = newStore();
     }
 

@@ -1,5 +1,6 @@
 package io.trivet.simulation.node;
 
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.simulation.run.SeededRandom;
@@ -81,7 +82,7 @@ final class SimBus {
         private final String session = EventBusAddresses.newSession(random.generator());
         private final String prefix;
         private final Map<String, Handler<Buffer>> handlers = new HashMap<>();
-        private final MemoryBudget memory = new MemoryBudget(64 << 20);
+        private final MemoryBudget memory = new MemoryBudget(LimitRegistry.unread(), 64 << 20);
         private Optional<Listener> joined = Optional.empty();
 
         Port(int machine, String node, SimScheduler time) {

@@ -9,6 +9,7 @@ import io.trivet.core.backup.BackupSettings;
 import io.trivet.core.backup.BackupSink;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.ListedKey;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
 import io.vertx.core.Future;
@@ -57,7 +58,10 @@ final class ScriptedBackup implements BackupSink {
 
     private BackupRequestHandler newHandler(int number) {
         return new BackupRequestHandler(
-                time, () -> Optional.of(cluster.worker(number).replica()), BackupRequestHandler.DEFAULT_OUTDATED_BYTES);
+                time,
+                LimitRegistry.unread(),
+                () -> Optional.of(cluster.worker(number).replica()),
+                BackupRequestHandler.DEFAULT_OUTDATED_BYTES);
     }
 
     void repeatFirstRequest(int to) {

@@ -25,6 +25,7 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.listing.LaneKeyListing;
 import io.trivet.core.listing.LaneQuery;
 import io.trivet.core.topology.ClusterMap;
@@ -61,7 +62,8 @@ final class ScriptedWorker {
         this.cluster = cluster;
         this.number = number;
         this.rows = new ScriptedDatabase(new InMemoryRows(0));
-        this.watchFeed = new WatchFeed(new SimScheduler(cluster.time(), 0, SimWallClock.exact()), WATCH_LIMITS);
+        this.watchFeed = new WatchFeed(
+                new SimScheduler(cluster.time(), 0, SimWallClock.exact()), LimitRegistry.unread(), WATCH_LIMITS);
         this.replica = startAnother();
         watchFeed.attach(() -> Optional.of(replica));
     }
@@ -206,8 +208,8 @@ final class ScriptedWorker {
 
     Future<BackupResponse> backUpFirstPage() {
         SimScheduler time = new SimScheduler(cluster.time(), 0, SimWallClock.exact());
-        BackupRequestHandler backups =
-                new BackupRequestHandler(time, () -> Optional.of(replica), BackupRequestHandler.DEFAULT_OUTDATED_BYTES);
+        BackupRequestHandler backups = new BackupRequestHandler(
+                time, LimitRegistry.unread(), () -> Optional.of(replica), BackupRequestHandler.DEFAULT_OUTDATED_BYTES);
         UUID id = new UUID(0, 1);
         backups.handle(new BackupRequest(0, id, 1, 1, 0, new BackupRequest.Step.Start(Bytes.EMPTY)));
         return backups.handle(new BackupRequest(0, id, 2, 1, 1, new BackupRequest.Step.Copy(Bytes.EMPTY, 10)));
@@ -215,7 +217,10 @@ final class ScriptedWorker {
 
     LaneKeyListing newListing() {
         return new LaneKeyListing(
-                () -> Optional.of(replica), new SimScheduler(cluster.time(), 0, SimWallClock.exact()));
+                () -> Optional.of(replica),
+                new SimScheduler(cluster.time(), 0, SimWallClock.exact()),
+                LimitRegistry.unread(),
+                cluster.settings());
     }
 
     static LaneQuery allKeys(long snapshotId) {

@@ -19,6 +19,7 @@ import io.trivet.core.data.TransactionStep;
 import io.trivet.core.history.HistoryRule;
 import io.trivet.core.history.HistoryRules;
 import io.trivet.core.history.VersionList;
+import io.trivet.core.limit.LimitRegistry;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -113,7 +114,10 @@ final class UndoScenarios {
         BackupRequest.Step step = new BackupRequest.Step.InstallHistoryRules(new HistoryRules(version, List.of(rules)));
         ScriptedWorker worker = cluster.worker(A);
         Future<BackupResponse> response = new BackupRequestHandler(
-                        worker.leader().leadership().env().scheduler(), () -> Optional.of(worker.replica()), 0)
+                        worker.leader().leadership().env().scheduler(),
+                        LimitRegistry.unread(),
+                        () -> Optional.of(worker.replica()),
+                        0)
                 .handle(new BackupRequest(0, new UUID(0, 0), 0, 0, 0, step));
         cluster.run(20);
         return response;

@@ -37,7 +37,7 @@ public final class LivenessPoller implements AutoCloseable {
             retained.accumulateAndGet(
                     sum(metrics.content(), "jvm_memory_used_after_last_gc_bytes{area=\"heap\",id=\"Tenured"),
                     Math::max);
-            budget.accumulateAndGet(sum(metrics.content(), "trivet_memory_used_bytes"), Math::max);
+            budget.accumulateAndGet(sum(metrics.content(), "trivet_limit_used{limit=\"memory\""), Math::max);
         });
     }
 

@@ -2,6 +2,9 @@ package io.trivet.core.consensus.cache;
 
 import io.trivet.api.impl.KeyHash;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
 import java.util.ArrayDeque;
@@ -13,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /**
  * A hash table for the packed rows of all leaders in a lane. It lives in a few large buffers, so its size does not
@@ -48,6 +52,7 @@ public final class RowArena {
     private static final int HEADER_BYTES = 28;
 
     private final IntFunction<ByteBuffer> allocator;
+    private final Limit liveBytes;
     private final LongBuffer buckets;
     private final int segmentBytes;
 
@@ -75,10 +80,11 @@ public final class RowArena {
         }
     }
 
-    public RowArena(long maxBytes, IntFunction<ByteBuffer> allocator) {
+    public RowArena(LimitRegistry limits, long maxBytes, IntFunction<ByteBuffer> allocator) {
         int bucketCount = (int) Math.min(MAX_BUCKETS, 1 + maxBytes / BYTES_PER_BUCKET);
         long entryBytes = Math.max(MIN_SEGMENTS, maxBytes - bucketCount * Long.BYTES);
         this.allocator = allocator;
+        this.liveBytes = limits.open(LimitName.PACKED_ROWS, maxBytes);
         this.buckets = allocator.apply(bucketCount * Long.BYTES).asLongBuffer();
         this.segmentBytes =
                 (int) Math.max(entryBytes / MAX_SEGMENTS, Math.min(SEGMENT_BYTES, entryBytes / MIN_SEGMENTS));
@@ -96,6 +102,7 @@ public final class RowArena {
         int[] bytes = owners.remove(owner);
         if (bytes != null) {
             segments.forEach(segment -> segment.liveBytes -= bytes[segment.index]);
+            liveBytes.release(IntStream.of(bytes).asLongStream().sum());
         }
     }
 
@@ -174,6 +181,9 @@ public final class RowArena {
                 maxSegments = segments.size();
             }
         }
+        if (emptiest.isEmpty()) {
+            liveBytes.overflow();
+        }
         Segment reused = emptiest.orElseGet(oldestFirst::getFirst);
         oldestFirst.remove(reused);
         compact(reused, emptiest.isPresent());
@@ -234,6 +244,7 @@ public final class RowArena {
             int bytes = sign * segment.memory.getInt(at + LENGTH_AT);
             bytesOfOwner[segment.index] += bytes;
             segment.liveBytes += bytes;
+            liveBytes.add(bytes);
         }
     }
 

@@ -95,7 +95,7 @@ final class KeyBatch {
         }
         boolean proposesTimes = leadership.env().client().hasFourthVersion();
         return hasNoRoomFor(step)
-                ? Rejected.because(Reason.OVERLOADED)
+                ? Rejected.overloaded(memory.refuse())
                 : new IntentApplier(writes, metadata.newestId(), finished::contains, proposesTimes)
                         .apply(request.operation(), step);
     }

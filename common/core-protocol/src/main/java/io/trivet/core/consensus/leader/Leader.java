@@ -23,6 +23,8 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.history.HistoryRules;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.sharing.SharingCache;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
@@ -32,6 +34,7 @@ import java.util.Optional;
 /** Puts together the parts that lead one partition, and passes the events of its {@link Leadership} on to them. */
 public final class Leader {
     private final Leadership leadership;
+    private final LimitRegistry limits;
     private final ReadConfirmation confirmation;
     private final SentRows sent;
     private final IntentResolver intents;
@@ -43,8 +46,10 @@ public final class Leader {
     /** Sends nothing yet. Register the leader before you call {@link Leadership#prepare}, which may end it at once. */
     public Leader(LaneResources lane, int partition, PartitionConfig config, Ballot ballot, BallotGenerator ballots) {
         this.leadership = new Leadership(lane.env(), partition, config, ballot, ballots, new Events());
+        this.limits = lane.limits().newScope(partition);
         this.confirmation = new ReadConfirmation(leadership, lane.confirmations());
-        this.sent = new SentRows(leadership.settings().limits().missedKeys());
+        this.sent = new SentRows(limits.open(
+                LimitName.MISSED_KEYS, leadership.settings().limits().missedKeys()));
         this.intents = new IntentResolver(leadership, this::execute);
         FinishedOperations finished = new FinishedOperations();
         KeyContext keys = new KeyContext(
@@ -57,8 +62,8 @@ public final class Leader {
                 new HistoryRules.Cache(),
                 lane.largeLocks(),
                 lane.cacheBudget());
-        this.cache = new KeyCache(keys, lane.cacheBudget(), lane.packedRows());
-        this.intake = new OperationIntake(leadership, cache, finished);
+        this.cache = new KeyCache(keys, limits, lane.cacheBudget(), lane.packedRows());
+        this.intake = new OperationIntake(leadership, limits, cache, finished);
         this.scans = lane.scans();
         this.maintenance = new LeaderMaintenance(leadership, cache, sent, scans);
     }
@@ -177,6 +182,7 @@ public final class Leader {
             cache.clear(leadership.leaderHint());
             confirmation.failAll();
             intake.end();
+            limits.close();
         }
     }
 }

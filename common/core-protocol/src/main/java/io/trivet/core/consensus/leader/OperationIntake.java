@@ -10,10 +10,14 @@ import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.Operation;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Passes operations to their keys once the leader is elected. It rejects those that are overdue or exceed a limit. */
 final class OperationIntake {
@@ -21,24 +25,29 @@ final class OperationIntake {
     private final KeyCache cache;
     private final FinishedOperations finished;
     private final List<PendingOperation> beforeElection = new ArrayList<>();
-    private int pendingCount;
-    private final Runnable onAnswered = () -> pendingCount--;
+    private final Limit unanswered;
+    private final Runnable onAnswered;
 
-    OperationIntake(Leadership leadership, KeyCache cache, FinishedOperations finished) {
+    OperationIntake(Leadership leadership, LimitRegistry limits, KeyCache cache, FinishedOperations finished) {
         this.leadership = leadership;
         this.cache = cache;
         this.finished = finished;
+        this.unanswered = limits.open(
+                LimitName.LEADER_OPERATIONS, leadership.settings().limits().pendingOperations());
+        this.onAnswered = () -> unanswered.release(1);
     }
 
     Future<OperationResponse> submit(OperationRequest request) {
+        Optional<Rejected> rejection = leadership.hasEnded()
+                ? Optional.of(Rejected.because(Reason.NOT_LEADER))
+                : findRefusal(request.operation()).map(Rejected::overloaded);
+        if (rejection.isPresent()) {
+            return Future.succeededFuture(new OperationResponse(rejection.get(), 0));
+        }
         Promise<OperationResponse> promise = Promise.promise();
         PendingOperation pending = new PendingOperation(request, promise, onAnswered);
-        pendingCount++;
-        if (leadership.hasEnded()) {
-            pending.respond(Rejected.because(Reason.NOT_LEADER));
-        } else if (isOverloadedFor(request.operation())) {
-            pending.respond(Rejected.because(Reason.OVERLOADED));
-        } else if (leadership.isLeading()) {
+        unanswered.add(1);
+        if (leadership.isLeading()) {
             dispatch(pending);
         } else {
             beforeElection.add(pending);
@@ -47,11 +56,12 @@ final class OperationIntake {
     }
 
     /** Blocked operations must not shut out the steps that would unblock them. */
-    private boolean isOverloadedFor(Operation operation) {
-        int limit = leadership.settings().limits().pendingOperations();
-        return IntentApplier.endsIntent(operation)
-                ? pendingCount > 2 * limit
-                : pendingCount > limit || cache.hasNoRoomFor(operation.key());
+    private Optional<LimitName> findRefusal(Operation operation) {
+        boolean unblocks = IntentApplier.endsIntent(operation);
+        if (unanswered.used() >= (unblocks ? 2 : 1) * unanswered.max()) {
+            return Optional.of(unanswered.refuse());
+        }
+        return unblocks ? Optional.empty() : cache.makeRoomFor(operation.key());
     }
 
     /** Dispatches the operations that arrived during the election. */

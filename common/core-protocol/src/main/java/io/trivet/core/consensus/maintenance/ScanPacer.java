@@ -2,6 +2,7 @@ package io.trivet.core.consensus.maintenance;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.limit.LimitRegistry;
 
 /** Paces the scans of all leaders in a lane. */
 public final class ScanPacer {
@@ -15,12 +16,12 @@ public final class ScanPacer {
     private long scrubEndMillis;
     private long scrubPauseMillis;
 
-    public ScanPacer(Scheduler scheduler, ConsensusSettings.Cooldown scrubCooldown) {
+    public ScanPacer(Scheduler scheduler, LimitRegistry limits, ConsensusSettings.Cooldown scrubCooldown) {
         this.scheduler = scheduler;
         this.scrubCooldown = scrubCooldown;
         this.scrubEndMillis = scheduler.nowMillis();
-        this.syncs = new ScanThrottle(scheduler, () -> operations);
-        this.comparisons = new ScanThrottle(scheduler, () -> operations);
+        this.syncs = new ScanThrottle(scheduler, limits, () -> operations);
+        this.comparisons = new ScanThrottle(scheduler, limits, () -> operations);
     }
 
     /** Scans slow down while the lane serves operations. */

@@ -4,6 +4,9 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.StartLoop;
 import io.trivet.core.consensus.election.ConsensusException;
 import io.trivet.core.consensus.protocol.ConsensusSettings.Cooldown;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
@@ -44,8 +47,8 @@ final class ScanThrottle {
     private final ArrayDeque<Scan> waiting = new ArrayDeque<>();
     private final StartLoop loop = new StartLoop();
     private final Map<Class<?>, Integer> urgentLimits = new HashMap<>();
-    private int runningUrgent;
-    private boolean running;
+    private final Limit running;
+    private final Limit runningUrgent;
     private boolean paused;
 
     private record Scan(BooleanSupplier hasEnded, BooleanSupplier mayStart, Promise<?> result, Runnable start) {
@@ -55,20 +58,25 @@ final class ScanThrottle {
     }
 
     /** @param operations counts the client operations of the lane */
-    ScanThrottle(Scheduler scheduler, LongSupplier operations) {
+    ScanThrottle(Scheduler scheduler, LimitRegistry limits, LongSupplier operations) {
         this.scheduler = scheduler;
         this.operations = operations;
+        this.running = limits.open(LimitName.BACKGROUND_SCANS, 1);
+        this.runningUrgent = limits.open(LimitName.VERIFICATION_SCANS, MAX_URGENT_PAGES);
     }
 
     /** Queues a scan. The scan is skipped if its ballot or its purpose has ended by then. */
     <T> Future<T> submit(BooleanSupplier hasEnded, Supplier<Future<T>> scan) {
         Promise<T> promise = Promise.promise();
+        if (!running.hasRoom(1)) {
+            running.refuse();
+        }
         waiting.add(new Scan(hasEnded, this::isIdle, promise, () -> {
             long startMillis = scheduler.nowMillis();
             long operationsBefore = operations.getAsLong();
-            running = true;
+            running.add(1);
             scan.get().onComplete(result -> {
-                running = false;
+                running.release(1);
                 pauseAfter(scheduler.nowMillis() - startMillis, operations.getAsLong() - operationsBefore);
                 startNext();
                 promise.handle(result);
@@ -81,16 +89,21 @@ final class ScanThrottle {
     /** @param kind each kind of page has its own limit, because a quick page of keys says nothing about a digest */
     <T> Future<T> submitUrgent(BooleanSupplier hasEnded, Class<?> kind, Supplier<Future<T>> scan) {
         Promise<T> promise = Promise.promise();
-        BooleanSupplier mayStart = () -> runningUrgent < urgentLimits.getOrDefault(kind, FIRST_URGENT_PAGES);
+        BooleanSupplier mayStart = () ->
+                runningUrgent.hasRoom(1) && runningUrgent.used() < urgentLimits.getOrDefault(kind, FIRST_URGENT_PAGES);
+        if (!mayStart.getAsBoolean()) {
+            runningUrgent.refuse();
+        }
         urgent.add(new Scan(hasEnded, mayStart, promise, () -> {
             long startMillis = scheduler.nowMillis();
-            int pages = ++runningUrgent;
+            runningUrgent.add(1);
+            long pages = runningUrgent.used();
             scan.get().onComplete(result -> {
-                runningUrgent--;
+                runningUrgent.release(1);
                 urgentLimits.put(kind, limitAfter(pages, scheduler.nowMillis() - startMillis));
                 startNext();
                 promise.handle(result);
-                if (runningUrgent == 0) {
+                if (runningUrgent.used() == 0) {
                     urgentLimits.clear();
                 }
             });
@@ -100,7 +113,7 @@ final class ScanThrottle {
     }
 
     /** Allows as many pages at once as the replicas answer within the target time, at the rate just measured. */
-    private static int limitAfter(int pages, long elapsedMillis) {
+    private static int limitAfter(long pages, long elapsedMillis) {
         long inTargetTime = pages * TARGET_PAGE_MILLIS / Math.max(1, elapsedMillis);
         return (int) Math.max(1, Math.min(MAX_URGENT_PAGES, inTargetTime));
     }
@@ -115,7 +128,7 @@ final class ScanThrottle {
     }
 
     boolean isIdle() {
-        return !running && !paused && runningUrgent == 0;
+        return running.used() == 0 && !paused && runningUrgent.used() == 0;
     }
 
     private void pauseAfter(long elapsedMillis, long servedOperations) {

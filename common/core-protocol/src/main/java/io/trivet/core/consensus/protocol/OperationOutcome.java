@@ -5,6 +5,7 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.WriteReply;
+import io.trivet.core.limit.LimitName;
 import java.util.Optional;
 
 /** The outcome of one attempt to run an operation on a worker: completed, rejected or unknown. */
@@ -38,22 +39,27 @@ public sealed interface OperationOutcome
      *
      * @param leaderHint the probable leader, or {@link #NO_HINT}
      * @param newestId with {@link Reason#ID_TOO_OLD}, the newest id of the row; a replacement id should be higher
+     * @param limit with {@link Reason#OVERLOADED}, the label of the limit. A gateway may not know it during an upgrade.
      */
-    record Rejected(Reason reason, int leaderHint, OperationId newestId) implements OperationOutcome {
+    record Rejected(Reason reason, int leaderHint, OperationId newestId, String limit) implements OperationOutcome {
         public static final int NO_HINT = -1;
         public static final Rejected BLOCKED = because(Reason.BLOCKED);
         public static final Rejected DISK_FULL = because(Reason.DISK_FULL);
 
         public static Rejected because(Reason reason) {
-            return new Rejected(reason, NO_HINT, OperationId.NONE);
+            return new Rejected(reason, NO_HINT, OperationId.NONE, "");
+        }
+
+        public static Rejected overloaded(LimitName limit) {
+            return new Rejected(Reason.OVERLOADED, NO_HINT, OperationId.NONE, limit.label());
         }
 
         public static Rejected notLeader(int leaderHint) {
-            return new Rejected(Reason.NOT_LEADER, leaderHint, OperationId.NONE);
+            return new Rejected(Reason.NOT_LEADER, leaderHint, OperationId.NONE, "");
         }
 
         public static Rejected tooOld(OperationId newestId) {
-            return new Rejected(Reason.ID_TOO_OLD, NO_HINT, newestId);
+            return new Rejected(Reason.ID_TOO_OLD, NO_HINT, newestId, "");
         }
     }
 

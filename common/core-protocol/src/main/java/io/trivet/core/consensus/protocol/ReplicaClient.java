@@ -1,5 +1,6 @@
 package io.trivet.core.consensus.protocol;
 
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.quota.QuotaStatus;
 import io.vertx.core.Future;
 import java.util.List;
@@ -39,6 +40,10 @@ public interface ReplicaClient {
 
     default WorkerHealth health() {
         return WorkerHealth.ALL_HEALTHY;
+    }
+
+    default LimitRegistry limits() {
+        return LimitRegistry.unread();
     }
 
     /** Returns this node's view of the quotas. It may be wrong or late, so safety must not depend on it. */

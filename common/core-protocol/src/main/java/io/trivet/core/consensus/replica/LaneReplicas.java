@@ -56,7 +56,9 @@ public final class LaneReplicas {
 
     /** Recovers the durable promises and configs. */
     public static Future<LaneReplicas> open(LaneResources lane, ReplicaStorage storage, IntPredicate belongsToLane) {
-        return storage.recover().map(recovered -> new LaneReplicas(lane, storage, belongsToLane, recovered));
+        return storage.recover()
+                .map(recovered -> new LaneReplicas(lane, storage, belongsToLane, recovered))
+                .onFailure(cause -> lane.limits().close());
     }
 
     private PartitionReplica replica(int partition) {
@@ -239,6 +241,7 @@ public final class LaneReplicas {
     public void close(String reason) {
         closed = true;
         replicas.values().forEach(replica -> replica.close(reason));
+        lane.limits().close();
     }
 
     public Optional<ClusterMap> map() {

@@ -2,6 +2,7 @@ package io.trivet.core.consensus.tracking;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.limit.Limit;
 import io.trivet.core.topology.WorkerSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,20 +16,24 @@ import java.util.TreeSet;
  * after a comparison under the current ballot, and only until the replica misses too many keys.
  */
 public final class MissedWrites {
-    private final int maxKeysPerReplica;
+    /** Applies to each replica, so its use is that of the replica that has missed the most. */
+    private final Limit limit;
+
     private final Map<Integer, Map<Bytes, RowStamp>> missed = new TreeMap<>();
     private final Set<Integer> compared = new TreeSet<>();
     private Optional<Bytes> suspect = Optional.empty();
 
-    MissedWrites(int maxKeysPerReplica) {
-        this.maxKeysPerReplica = maxKeysPerReplica;
+    MissedWrites(Limit limit) {
+        this.limit = limit;
     }
 
     public void add(int worker, Bytes key, RowStamp stamp) {
         Map<Bytes, RowStamp> keys = missed.computeIfAbsent(worker, w -> new LinkedHashMap<>());
-        if (keys.size() < maxKeysPerReplica || keys.containsKey(key)) {
+        if (keys.size() < limit.max() || keys.containsKey(key)) {
             keys.merge(key, stamp, RowStamp::max);
+            updateUse();
         } else {
+            limit.overflow();
             requireComparison(worker);
         }
     }
@@ -68,10 +73,19 @@ public final class MissedWrites {
             keys.computeIfPresent(key, (sameKey, newest) -> newest.isAbove(stamp) ? newest : null);
             return keys.isEmpty() ? null : keys;
         });
+        updateUse();
     }
 
     public void retainReplicas(WorkerSet replicas) {
         missed.keySet().removeIf(worker -> !replicas.contains(worker));
+        updateUse();
+    }
+
+    private void updateUse() {
+        limit.set(
+                missed.isEmpty()
+                        ? 0
+                        : missed.values().stream().mapToInt(Map::size).max().orElseThrow());
     }
 
     public int size() {
@@ -85,6 +99,7 @@ public final class MissedWrites {
     /** Removes and returns the keys that the worker has missed. */
     public Map<Bytes, RowStamp> take(int worker) {
         Map<Bytes, RowStamp> keys = missed.remove(worker);
+        updateUse();
         return keys == null ? Map.of() : keys;
     }
 }

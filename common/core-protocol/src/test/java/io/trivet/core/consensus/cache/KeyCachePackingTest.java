@@ -89,8 +89,8 @@ class KeyCachePackingTest {
         learn(cache, 'a', Optional.of(row(7)), true);
         "bcdefghijklmnopqrstu".chars().forEach(key -> learn(cache, (char) key, Optional.of(row(1)), false));
         assertTrue(cache.contains(Bytes.utf8("a")));
-        assertTrue(cache.hasNoRoomFor(Bytes.utf8("a")));
-        assertFalse(cache.hasNoRoomFor(Bytes.utf8("b")));
+        assertTrue(cache.makeRoomFor(Bytes.utf8("a")).isPresent());
+        assertFalse(cache.makeRoomFor(Bytes.utf8("b")).isPresent());
     }
 
     @Test

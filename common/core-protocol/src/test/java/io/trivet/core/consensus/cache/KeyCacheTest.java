@@ -18,6 +18,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.TestRows;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Promise;
@@ -125,9 +126,32 @@ class KeyCacheTest {
     }
 
     @Test
+    void aFullCacheAdmitsNewKeysOnceItsKeysCanBeEvicted() {
+        for (int i = 0; cache.makeRoomFor(Bytes.utf8("k" + i)).isEmpty(); i++) {
+            learn("k" + i, 0, false);
+        }
+        assertEquals(Optional.of(LimitName.CACHED_KEYS), cache.makeRoomFor(Bytes.utf8("new")));
+
+        cache.all().stream().map(KeyQueue::chosenRow).forEach(chosen -> chosen.restore(chosen.row(), true));
+
+        assertEquals(Optional.empty(), cache.makeRoomFor(Bytes.utf8("new")));
+    }
+
+    @Test
+    void idlePartitionsGiveUpTheirShareForKeysInUse() {
+        KeyCache idle = cache;
+        learn("a", 20, true);
+        cache = cacheOf(1);
+        learn("b", 40, false);
+
+        assertFalse(idle.contains(Bytes.utf8("a")));
+        assertFalse(lane.cacheBudget().isExceeded());
+    }
+
+    @Test
     void noKeyIsLoadedWhileTooManyBytesCannotBeEvicted() {
         learn("a", 101, false);
-        assertTrue(cache.hasNoRoomFor(Bytes.utf8("b")));
+        assertEquals(Optional.of(LimitName.CACHED_VALUES), cache.makeRoomFor(Bytes.utf8("b")));
         assertFalse(lane.cacheBudget().tryReserve(1));
         ChosenRow stored = cache.get(Bytes.utf8("a")).chosenRow();
         stored.restore(stored.row(), true);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.limit.LimitRegistry;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ class RowArenaTest {
 
     private long allocatedBytes;
     private boolean outOfMemory;
-    private final RowArena arena = new RowArena(MAX_BYTES, bytes -> {
+    private final RowArena arena = new RowArena(LimitRegistry.unread(), MAX_BYTES, bytes -> {
         if (outOfMemory) {
             throw new OutOfMemoryError();
         }

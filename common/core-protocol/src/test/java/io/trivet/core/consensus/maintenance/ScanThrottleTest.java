@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
+import io.trivet.core.limit.LimitRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ScanThrottleTest {
     private final ManualScheduler scheduler = new ManualScheduler();
     private long operations;
-    private final ScanThrottle throttle = new ScanThrottle(scheduler, () -> operations);
+    private final ScanThrottle throttle = new ScanThrottle(scheduler, LimitRegistry.unread(), () -> operations);
     private final List<Promise<String>> started = new ArrayList<>();
 
     private Future<String> submit() {

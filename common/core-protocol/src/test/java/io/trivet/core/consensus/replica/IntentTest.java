@@ -26,6 +26,7 @@ import io.trivet.core.data.TransactionStep.Query;
 import io.trivet.core.data.TransactionStep.WriteIntent;
 import io.trivet.core.history.HistoryRule;
 import io.trivet.core.history.HistoryRules;
+import io.trivet.core.limit.LimitName;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -172,8 +173,7 @@ class IntentTest {
         for (int i = 0; i <= limit; i++) {
             assertInstanceOf(Observed.class, claim("large" + i, put(mebibyte)));
         }
-        assertEquals(
-                OperationOutcome.Rejected.because(OperationOutcome.Reason.OVERLOADED), claim("more", put(mebibyte)));
+        assertEquals(OperationOutcome.Rejected.overloaded(LimitName.CACHED_VALUES), claim("more", put(mebibyte)));
         assertInstanceOf(Observed.class, claim("small", put("v")));
 
         cluster.scheduler.advance(

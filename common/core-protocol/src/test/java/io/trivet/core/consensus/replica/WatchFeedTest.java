@@ -12,6 +12,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.watch.Change;
@@ -31,7 +32,8 @@ import org.junit.jupiter.api.Test;
 /** Tests the watch feed of a real leader. */
 class WatchFeedTest {
     private final ThreeReplicas cluster = new ThreeReplicas();
-    private final WatchFeed feed = new WatchFeed(cluster.scheduler, new WatchFeed.Limits(20, 1 << 20, 100));
+    private final WatchFeed feed =
+            new WatchFeed(cluster.scheduler, LimitRegistry.unread(), new WatchFeed.Limits(20, 1 << 20, 100));
     private long id;
 
     @BeforeEach

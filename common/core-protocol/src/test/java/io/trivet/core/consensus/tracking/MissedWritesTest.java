@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -17,7 +19,7 @@ class MissedWritesTest {
     private static final RowStamp OLD = new RowStamp(Ballot.NONE, 1);
     private static final RowStamp NEW = new RowStamp(Ballot.NONE, 2);
 
-    private final MissedWrites missed = new MissedWrites(2);
+    private final MissedWrites missed = new MissedWrites(LimitRegistry.unread().open(LimitName.MISSED_KEYS, 2));
 
     @Test
     void aLateAcknowledgementClearsTheRecord() {

@@ -1,0 +1,20 @@
+package io.trivet.repository;
+
+import io.trivet.core.limit.LimitName;
+import io.trivet.fixture.GeneratedFile;
+import java.io.IOException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class LimitsDocumentTest {
+    @Test
+    void theReferenceNamesEveryLimit() throws IOException {
+        String rows = Stream.of(LimitName.values())
+                .map(name -> "| `%s` | %s | %s |\n"
+                        .formatted(name.label(), name.counts(), name.use() == LimitName.Use.CACHE ? "may stay" : "0"))
+                .collect(Collectors.joining());
+
+        GeneratedFile.assertPageUpToDate("limits.md", "| Name | Counts the | Use at rest |\n|---|---|---|\n" + rows);
+    }
+}
