@@ -39,6 +39,7 @@ public final class ClientConnections {
     /** Returns empty if the connection was closed without an answer. Call this on the connection's event loop. */
     public Optional<ClientConnection> accept(HttpConnection connection, Optional<Https> https) {
         Channel channel = HttpServerInternals.channel(connection);
+        AcceptPacer.install(channel.parent());
         ConnectionAccount account = new ConnectionAccount(channel);
         // A connection that the client has already reset may have no address.
         if (channel.remoteAddress() instanceof InetSocketAddress remote) {
