@@ -10,6 +10,7 @@ import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.HttpApiSettings.Capacity;
 import io.trivet.http.backend.HttpApiSettings.Timeouts;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -113,6 +114,21 @@ class HttpOverloadTest {
             awaitThat(() -> server.metric("http.requests.waiting") == 1);
 
             server.get("/v1/kv").is(200);
+        }
+    }
+
+    @Test
+    void aLargeBatchIsNotParsedBeforeItsTurn() {
+        String slow = batchOf(200, JsonObject.of("op", "get", "key", "slow"));
+        String invalid = batchOf(200, JsonObject.of("op", "unknown"));
+        try (HttpTestServer server = new HttpTestServer(TestSettings.with(new Capacity(1, 16 << 20, 100)));
+                RawHttpClient first = server.connect()) {
+            server.call("POST", "/v1/batch", invalid).is(400);
+            server.workers.silentAbout = Optional.of(Bytes.utf8("slow"));
+            first.send(HttpTestServer.request("POST", "/v1/batch?timeout=30s", slow.getBytes(StandardCharsets.UTF_8)));
+
+            awaitThat(() ->
+                    server.call("POST", "/v1/batch?timeout=100ms", invalid).status() == 503);
         }
     }
 

@@ -33,9 +33,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /** Serves {@code POST /v1/batch}. Each operation is atomic and gets its own result. */
 public record BatchEndpoint(KeyValueService service, JsonParserThread parser, HomeAdvice homes) implements Endpoint {
+    /** It is far above the size of a light batch, because the estimate also counts the objects in values. */
+    private static final int MAX_PARSED_WITHOUT_TURN = 128;
+
     /** Maps headers to the JSON fields that replace them in a batch. Ignoring these headers would be unsafe. */
     private static final Map<CharSequence, String> PER_OPERATION_HEADERS = Map.of(
             ApiHeaders.IDEMPOTENCY_KEY,
@@ -61,11 +66,13 @@ public record BatchEndpoint(KeyValueService service, JsonParserThread parser, Ho
         BatchDeadline deadline = new BatchDeadline(
                 service.timeoutMillis(request), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         // The execution must not keep the request alive: the parsed values reuse the memory reserved for its body.
+        AtomicReference<byte[]> unparsed = new AtomicReference<>(request.body());
         RequestMemory.Ticket ticket = request.ticket();
         Caller caller = request.caller();
         Optional<RequestAudit> audit = request.audit();
         boolean renewal = request.headers().contains(HttpDispatcher.RENEWAL_HEADER);
-        return parser.parse(request.body(), body -> BatchParser.parse(body, maxValueBytes, renewal))
+        Supplier<Future<ApiResponse>> parseAndRun = () -> parser.parse(
+                        unparsed.getAndSet(null), body -> BatchParser.parse(body, maxValueBytes, renewal))
                 .compose(items -> service.calls()
                         .withWrites(
                                 caller,
@@ -76,6 +83,12 @@ public record BatchEndpoint(KeyValueService service, JsonParserThread parser, Ho
                                         .map(ParsedOperation::key),
                                 Math.max(1, deadline.millisLeft()),
                                 () -> new Execution(service, homes, caller, audit, items, deadline, ticket).start()));
+        // A large batch waits for its turn unparsed. Otherwise a node would parse a whole flood only to refuse it, and
+        // its garbage collector would stop it for so long that other workers take over its partitions.
+        int estimate = BatchParser.estimateOperations(request.body());
+        return renewal || estimate <= MAX_PARSED_WITHOUT_TURN
+                ? parseAndRun.get()
+                : service.calls().withOperations(caller, estimate, Math.max(1, deadline.millisLeft()), parseAndRun);
     }
 
     /** Runs one batch: different keys in parallel, and the operations on each key in order. */

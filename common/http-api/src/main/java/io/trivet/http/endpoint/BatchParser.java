@@ -31,6 +31,15 @@ final class BatchParser {
         return items;
     }
 
+    /** Never returns too few, because each operation starts with a brace. This costs far less than parsing. */
+    static int estimateOperations(byte[] body) {
+        int braces = 0;
+        for (int i = 0; i < body.length && braces < MAX_OPERATIONS; i++) {
+            braces += body[i] == '{' ? 1 : 0;
+        }
+        return braces;
+    }
+
     private static boolean isRenewal(ParsedOperation item) {
         return (item.action() instanceof Action.Touch || item.action() instanceof Action.Delete)
                 && item.condition().ifMatch() instanceof Precondition.Match.Tags;

@@ -91,9 +91,9 @@ public final class ClusterCalls {
         this.quotas = new QuotaRefusal(backend.cluster());
     }
 
-    /** Runs the rest of a request that causes this many operations at a time. */
+    /** Runs the rest of a request that causes this many operations at a time. A second call corrects the weight. */
     public <T> Future<T> withOperations(Caller caller, int operations, long timeoutMillis, Supplier<Future<T>> rest) {
-        if (operations <= MAX_LIGHT_OPERATIONS) {
+        if (operations <= MAX_LIGHT_OPERATIONS || caller.turn().isIn(queues.bulk)) {
             caller.turn().weigh(operations);
             return Future.succeededFuture().compose(now -> rest.get());
         }
