@@ -128,6 +128,11 @@ final class LaneReplicaClient implements ReplicaClient {
     }
 
     @Override
+    public long adaptiveTimeoutMillis(int worker) {
+        return latency.expectedMillis(worker);
+    }
+
+    @Override
     public long bypassTimeoutMillis() {
         return latency.expectedWithoutSlowestMillis();
     }

@@ -28,6 +28,11 @@ public interface ReplicaClient {
         return 0;
     }
 
+    /** Like {@link #adaptiveTimeoutMillis}, but measured from the responses of this worker alone. */
+    default long adaptiveTimeoutMillis(int worker) {
+        return 0;
+    }
+
     /** Returns a number that grows with each response of this worker. */
     default long responsesFrom(int worker) {
         return 0;

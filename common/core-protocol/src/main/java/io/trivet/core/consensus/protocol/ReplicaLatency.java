@@ -115,6 +115,12 @@ public final class ReplicaLatency {
         return limitFor(current.all.getSum() + previous.all.getSum(), samples);
     }
 
+    /** Like {@link #expectedMillis}, but only this worker counts. */
+    public long expectedMillis(int worker) {
+        advance();
+        return limitFor(totalMillis(worker), samples(worker));
+    }
+
     /** Like {@link #expectedMillis}, but the slowest worker counts only if no other worker has answered. */
     public long expectedWithoutSlowestMillis() {
         advance();

@@ -60,15 +60,22 @@ public record TimeLimits(ConsensusSettings.Times times, ReplicaClient client) {
         return electionMillis();
     }
 
-    /** Returns how long a suspected leader may answer nothing at all before a failover replaces it. */
+    /**
+     * Returns how long a suspected leader may answer nothing at all before a failover replaces it. A flood at one node
+     * delays only that node, so the leader's own recent responses count too.
+     */
     public long silentLeaderMillis(int leader) {
-        long burstMillis = BURST_ROUND_TRIPS * roundTrips().millisTo(leader);
-        return withDistance(untilBypass(times.quickResponseMillis())) + burstMillis;
+        return Math.max(healthyLeaderMillis(leader), client.adaptiveTimeoutMillis(leader));
     }
 
     /** Returns how long a suspected leader that still answers may take to prove that it leads. */
     public long busyLeaderMillis(int leader) {
-        return BUSY_LEADER_FACTOR * silentLeaderMillis(leader);
+        return BUSY_LEADER_FACTOR * healthyLeaderMillis(leader);
+    }
+
+    private long healthyLeaderMillis(int leader) {
+        long burstMillis = BURST_ROUND_TRIPS * roundTrips().millisTo(leader);
+        return withDistance(untilBypass(times.quickResponseMillis())) + burstMillis;
     }
 
     /** Returns when an unanswered probe is resent. The second probe must arrive within {@link #silentLeaderMillis}. */
@@ -114,7 +121,7 @@ public record TimeLimits(ConsensusSettings.Times times, ReplicaClient client) {
         return Math.max(idleMillis, client.adaptiveTimeoutMillis());
     }
 
-    /** A slow worker must not raise the limits after which the others bypass or replace that worker. */
+    /** A slow worker must not raise the limits after which the others bypass that worker, or demand its proof. */
     private long untilBypass(long idleMillis) {
         return Math.max(idleMillis, client.bypassTimeoutMillis());
     }

@@ -45,6 +45,8 @@ class ReplicaLatencyTest {
 
         assertEquals(10, latency.expectedWithoutSlowestMillis());
         assertTrue(latency.expectedMillis() > 400, "repairs and purges must still wait for that replica");
+        assertEquals(2_000, latency.expectedMillis(1));
+        assertEquals(10, latency.expectedMillis(2), "a failover of the other replica must not wait longer");
     }
 
     @Test

@@ -39,6 +39,11 @@ class LeaderProbeTest {
         }
 
         @Override
+        public long adaptiveTimeoutMillis(int worker) {
+            return worker == LEADER ? leadersTimeoutMillis : 0;
+        }
+
+        @Override
         public long responsesFrom(int worker) {
             return otherResponses;
         }
@@ -46,6 +51,7 @@ class LeaderProbeTest {
     private boolean unreachable;
     private long otherResponses;
     private long bypassTimeoutMillis;
+    private long leadersTimeoutMillis;
 
     private Future<Boolean> startProbe() {
         return new LeaderProbe(
@@ -130,6 +136,16 @@ class LeaderProbeTest {
         Future<Boolean> probe = startProbe();
         firstResponse.complete(LEADING);
         proof.complete(new ReplicaResponse.NotLeading());
+        assertFalse(probe.result());
+    }
+
+    @Test
+    void aFloodedLeaderMayBeSilentForLongerButMustProveItselfAsSoon() {
+        leadersTimeoutMillis = 20 * TIMEOUT_MILLIS;
+        Future<Boolean> probe = startProbe();
+        scheduler.advance(9 * TIMEOUT_MILLIS);
+        assertFalse(probe.isComplete());
+        scheduler.advance(TIMEOUT_MILLIS);
         assertFalse(probe.result());
     }
 
