@@ -57,6 +57,11 @@ x-settings: &settings
   # A client's token protects nothing. If you set only that token, the nodes refuse to start instead of being open.
   TRIVET_TOKEN: ${TRIVET_TOKEN:+set}
 
+x-database: &database
+  TRIVET_POSTGRES_PASSWORD_FILE: *password
+  # Docker keeps all volumes on one disk. The workers measure it through this volume, and keep a reserve on it.
+  TRIVET_POSTGRES_DISK: /secrets/postgres
+
 x-us-settings: &us-settings
   <<: *settings
   TRIVET_CLUSTER_NAME: us
@@ -93,44 +98,40 @@ services:
   w1:
     <<: *worker
     environment:
-      <<: *settings
+      <<: [*settings, *database]
       TRIVET_NAME: w1
       TRIVET_PUBLIC_URL: http://127.0.0.1:${TRIVET_PORTS:-800}1
       TRIVET_POSTGRES_HOST: pg1
-      TRIVET_POSTGRES_PASSWORD_FILE: *password
     ports: ["127.0.0.1:${TRIVET_PORTS:-800}1:8000"]
     depends_on: {pg1: {condition: service_healthy}}
 
   w2:
     <<: *worker
     environment:
-      <<: *settings
+      <<: [*settings, *database]
       TRIVET_NAME: w2
       TRIVET_PUBLIC_URL: http://127.0.0.1:${TRIVET_PORTS:-800}2
       TRIVET_POSTGRES_HOST: pg2
-      TRIVET_POSTGRES_PASSWORD_FILE: *password
     ports: ["127.0.0.1:${TRIVET_PORTS:-800}2:8000"]
     depends_on: {pg2: {condition: service_healthy}}
 
   w3:
     <<: *worker
     environment:
-      <<: *settings
+      <<: [*settings, *database]
       TRIVET_NAME: w3
       TRIVET_PUBLIC_URL: http://127.0.0.1:${TRIVET_PORTS:-800}3
       TRIVET_POSTGRES_HOST: pg3
-      TRIVET_POSTGRES_PASSWORD_FILE: *password
     ports: ["127.0.0.1:${TRIVET_PORTS:-800}3:8000"]
     depends_on: {pg3: {condition: service_healthy}}
 
   w4:
     <<: *worker
     environment:
-      <<: *settings
+      <<: [*settings, *database]
       TRIVET_NAME: w4
       TRIVET_PUBLIC_URL: http://127.0.0.1:${TRIVET_PORTS:-800}4
       TRIVET_POSTGRES_HOST: pg4
-      TRIVET_POSTGRES_PASSWORD_FILE: *password
     ports: ["127.0.0.1:${TRIVET_PORTS:-800}4:8000"]
     depends_on: {pg4: {condition: service_healthy}}
 
@@ -139,11 +140,10 @@ services:
     <<: *worker
     profiles: [grow]
     environment:
-      <<: *settings
+      <<: [*settings, *database]
       TRIVET_NAME: w5
       TRIVET_PUBLIC_URL: http://127.0.0.1:${TRIVET_PORTS:-800}5
       TRIVET_POSTGRES_HOST: pg5
-      TRIVET_POSTGRES_PASSWORD_FILE: *password
     ports: ["127.0.0.1:${TRIVET_PORTS:-800}5:8000"]
     depends_on: {pg5: {condition: service_healthy}}
 
@@ -198,11 +198,10 @@ services:
     <<: *worker
     profiles: [sites]
     environment:
-      <<: *us-settings
+      <<: [*us-settings, *database]
       TRIVET_NAME: us-w1
       TRIVET_PUBLIC_URL: http://127.0.0.1:${TRIVET_PORTS:-800}7
       TRIVET_POSTGRES_HOST: us-pg1
-      TRIVET_POSTGRES_PASSWORD_FILE: *password
     networks: [us]
     ports: ["127.0.0.1:${TRIVET_PORTS:-800}7:8000"]
     depends_on: {us-pg1: {condition: service_healthy}}
