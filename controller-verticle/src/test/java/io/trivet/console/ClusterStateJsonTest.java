@@ -77,6 +77,7 @@ final class ClusterStateJsonTest {
         ClusterVerdict verdict = ClusterVerdict.of(new JsonObject(json.encode()).getMap());
         assertEquals("damaged", verdict.health());
         assertEquals("avoids leading, because slow", verdict.findings().get(0).summary());
+        assertTrue(verdict.findings().get(0).detail().startsWith("Read its log"), json::encode);
         assertEquals(List.of("w1"), verdict.damagedWorkers());
         assertTrue(verdict.findings().get(1).detail().endsWith("Run 'trivet refill' on w1."), json::encode);
     }

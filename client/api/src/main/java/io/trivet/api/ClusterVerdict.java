@@ -2,6 +2,7 @@ package io.trivet.api;
 
 import io.trivet.api.ClusterStatus.Fields;
 import io.trivet.api.ClusterStatus.Node;
+import io.trivet.api.ClusterStatus.NodeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,7 @@ import java.util.Map;
  * release 1.2 has sent no verdict. A later release may add values for the texts.
  *
  * @param health healthy, degraded, damaged or unavailable
- * @param underReplicated the partitions that lack a replica, with an estimate for workers that are starting
+ * @param underReplicated the partitions that lack a replica, with an estimate for workers that are starting or suspect
  */
 public record ClusterVerdict(String health, int underReplicated, List<Finding> findings) {
     /**
@@ -20,7 +21,7 @@ public record ClusterVerdict(String health, int underReplicated, List<Finding> f
      * @param kind impairment, disk, disk-exhausted or damage
      * @param needsOperator whether it makes requests fail or endangers data until somebody acts
      * @param summary follows the node's name, as in "is low on disk space"
-     * @param detail the next step, or an empty text
+     * @param detail the next step
      */
     public record Finding(String node, String kind, boolean needsOperator, String summary, String detail) {
         /** Returns whether the worker knows of damaged rows. */
@@ -69,10 +70,14 @@ public record ClusterVerdict(String health, int underReplicated, List<Finding> f
         return new ClusterVerdict(health, underReplicated, findings);
     }
 
-    /** A starting worker is listed without its replicas. They count as missing, or its disk would look unused. */
+    /**
+     * A starting worker is listed without its replicas. They count as missing, or its disk would look unused. So do the
+     * replicas of a suspect worker, as in the doctor's check.
+     */
     private static int countUnderReplicated(ClusterStatus cluster) {
         int listed = cluster.nodes().stream()
                 .filter(node -> !node.storage().membership().equals("removed"))
+                .filter(node -> node.state() != NodeState.SUSPECT)
                 .mapToInt(node -> node.storage().replicas())
                 .sum();
         ClusterStatus.Partitions partitions = cluster.partitions();
@@ -89,9 +94,12 @@ public record ClusterVerdict(String health, int underReplicated, List<Finding> f
     private static List<Finding> findingsOf(Fields node) {
         List<Finding> findings = new ArrayList<>();
         String name = node.text("name");
-        node.find("impairment", String.class)
-                .ifPresent(reason ->
-                        findings.add(new Finding(name, "impairment", false, "avoids leading, because " + reason, "")));
+        node.find("impairment", String.class).ifPresent(reason -> {
+            String step = node.flag("catching_up")
+                    ? "Wait until it has caught up, and stop no other worker meanwhile."
+                    : "Read its log, and see \"A worker avoids leading\" in docs/how-to/troubleshoot.md.";
+            findings.add(new Finding(name, "impairment", false, "avoids leading, because " + reason, step));
+        });
         node.find("disk", String.class).ifPresent(level -> {
             boolean isFull = !level.equals("low");
             String summary = isFull ? "reports that its disk is " + level : "is low on disk space";

@@ -3215,7 +3215,7 @@ components:
           required: [health, under_replicated, findings]
           properties:
             health: { type: string, description: '`healthy`, `degraded`, `damaged` or `unavailable`' }
-            under_replicated: { type: integer, description: 'Unlike the number in `progress`, this includes an estimate for workers that are starting' }
+            under_replicated: { type: integer, description: 'Unlike the number in `progress`, this includes an estimate for workers that are starting or suspect' }
             findings:
               type: array
               description: The problems of the nodes that are not down
@@ -3227,7 +3227,7 @@ components:
                   kind: { type: string, description: '`impairment`, `disk`, `disk-exhausted` or `damage`' }
                   needs_operator: { type: boolean, description: Whether it makes requests fail or endangers data until somebody acts }
                   summary: { type: string, description: 'A text that follows the name of the node, such as "is low on disk space"' }
-                  detail: { type: string, description: 'The next step, or an empty text' }
+                  detail: { type: string, description: The next step }
         cluster_id: { type: string, format: uuid }
         map_version: { type: integer }
         replicas: { type: integer, description: The configured number of replicas per partition }

@@ -76,6 +76,16 @@ class ClusterEndpointsTest {
     }
 
     @Test
+    void theReplicasOfASuspectWorkerCountAsMissing() {
+        JsonObject cluster = json("/v1/cluster");
+        cluster.remove("verdict");
+        JsonObject worker = cluster.getJsonArray("nodes").getJsonObject(1).put("status", "SUSPECT");
+        assertEquals(
+                worker.getInteger("replicas"),
+                ClusterVerdict.of(cluster.getMap()).underReplicated());
+    }
+
+    @Test
     void showsRebalanceProgress() {
         assertEquals(0, json("/v1/cluster").getJsonObject("progress").getInteger("seconds_left"));
         SERVER.cluster.progress = new RebalanceProgress(2, 5, 3, 1);

@@ -58,14 +58,10 @@ record NodeChecks(Examination found) {
 
     /** Also shows the kinds of findings that have no check of their own. */
     private static Finding explain(ClusterVerdict.Finding judged) {
-        String what = judged.node() + " " + judged.summary() + ".";
-        return judged.kind().equals("impairment")
-                ? new Finding(
-                        Status.of(judged),
-                        what,
-                        "It still stores its replicas, and leads if no other worker can.",
-                        "Read its log, and see \"A worker avoids leading\" in docs/how-to/troubleshoot.md.")
-                : new Finding(Status.of(judged), what, "The node may stop serving.", judged.detail());
+        String effect = judged.kind().equals("impairment")
+                ? "It still stores its replicas, and leads if no other worker can."
+                : "The node may stop serving.";
+        return new Finding(Status.of(judged), judged.node() + " " + judged.summary() + ".", effect, judged.detail());
     }
 
     /** Such a node knows nothing about the cluster, which may be healthy. */
