@@ -149,6 +149,9 @@ class CliUndoIT {
         assertTrue(trivet("history rules").out().matches("(?s).*" + prefix + " +4 +90m .*"));
         trivet("history keep ~/ --versions 5").exits(0);
         assertTrue(trivet("history rules").out().matches("(?s).*" + prefix + " +5 +90m .*"));
+        trivet("history keep !/").exits(0);
+        assertTrue(trivet("history rules").out().matches("(?s).*\n!/ .*" + prefix + ".*"), "sorted by prefix");
+        trivet("history stop !/").exits(0);
     }
 
     @Test
@@ -156,6 +159,12 @@ class CliUndoIT {
         assertSays(trivet("history other").exits(5), "trivet history keep");
         trivet("undo --prefix ~/ --to 1h").exits(5);
         trivet("undo --prefix ~/").exits(2);
+        assertSays(trivet("undo ~/limi --to " + now()).exits(3), "Check the spelling");
+        trivet("undo --prefix ~/typo/ --to " + now()).exits(3);
+        trivet("delete ~/limit").exits(0);
+        assertSays(trivet("undo ~/limit --to " + now()).exits(0), "nothing to undo");
+        assertSays(trivet("history stop typo/").exits(3), "'trivet history rules' has no prefix 'typo/'");
+        trivet("quota remove typo/").exits(3);
         trivet("history keep").exits(2);
         trivet("history erase ~/limit --versions 1").exits(2);
     }

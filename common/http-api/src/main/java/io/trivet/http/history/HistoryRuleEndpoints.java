@@ -23,6 +23,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -39,6 +40,7 @@ public record HistoryRuleEndpoints(Backend backend, Scheduler scheduler) {
         return read(new HistoryRuleStore(backend.operations()::submit))
                 .map(stored -> stored.rules().all().stream()
                         .filter(rule -> request.caller().user().read().covers(rule.prefix()))
+                        .sorted(Comparator.comparing(HistoryRule::prefix))
                         .map(rule -> HistoryJson.ofRule(rule, scheduler.wallClockMillis()))
                         .toList())
                 .map(rules -> ApiResponse.json(200, JsonObject.of("rules", new JsonArray(rules))));

@@ -66,7 +66,10 @@ public final class QuotaCommand {
 
         @Override
         protected int run() {
-            return done(client.admin().removeQuota(prefix).await(), "The prefix '" + prefix + "' has no quota now.");
+            JsonObject before = client.admin().quotas().await();
+            JsonObject result = client.admin().removeQuota(prefix).await();
+            StatusCommands.requirePrefix(before, "quotas", prefix, "trivet quota list");
+            return done(result, "The prefix '" + prefix + "' has no quota now.");
         }
     }
 

@@ -140,4 +140,12 @@ public final class StatusCommands {
             return printResult(response, () -> table.print(streams));
         }
     }
+
+    /** Fails unless the result of the list command has this prefix, so that a script notices a typing error. */
+    public static void requirePrefix(JsonObject listed, String field, String prefix, String listCommand) {
+        if (objects(listed, field).noneMatch(each -> each.getString("prefix").equals(prefix))) {
+            throw new CliFailure(
+                    CliFailure.NOT_FOUND, "'" + listCommand + "' has no prefix '" + prefix + "'. Check the spelling.");
+        }
+    }
 }

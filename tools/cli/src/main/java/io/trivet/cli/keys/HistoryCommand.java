@@ -80,7 +80,10 @@ public final class HistoryCommand extends ClientCommand {
     }
 
     private int stop(String keys) {
+        JsonObject before = client.admin().historyRules().await();
+        // The request also completes an earlier stop whose outcome was unknown, so it is sent even without a rule.
         client.admin().stopHistory(keys).await();
+        StatusCommands.requirePrefix(before, "rules", keys, "trivet history rules");
         return done(JsonObject.of("stopped", keys), "The keys in '" + keys + "' no longer have a history.");
     }
 

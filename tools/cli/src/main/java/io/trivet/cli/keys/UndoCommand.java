@@ -1,5 +1,8 @@
 package io.trivet.cli.keys;
 
+import io.trivet.api.KeyPage;
+import io.trivet.api.KeyValue;
+import io.trivet.api.ListOptions;
 import io.trivet.api.NotDoneException;
 import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.UndoPlan;
@@ -13,6 +16,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -50,6 +54,11 @@ public final class UndoCommand extends KeyCommands.OnKey {
         }
         warnOfMissingPrefix(streams, key, prefix);
         UndoPlan plan = client.planUndo(key, prefix, to).await();
+        if (plan.steps().isEmpty() && !matchesAKey()) {
+            throw new CliFailure(
+                    CliFailure.NOT_FOUND,
+                    "No key matches '" + key + "', not even a deleted one. Nothing was changed. Check the spelling.");
+        }
         print(plan);
         plan.warnings().forEach(warning -> streams.tell("Warning: " + PrintableText.line(warning)));
         if (!skipUnknown && !plan.unknown().isEmpty()) {
@@ -70,6 +79,13 @@ public final class UndoCommand extends KeyCommands.OnKey {
         List<String> left = apply(plan.onlyWrites().forced());
         left.forEach(changed -> streams.tell("Changed after the plan, so not undone: " + PrintableText.line(changed)));
         return left.isEmpty() && plan.skipped().isEmpty() ? 0 : CliFailure.CONDITION_FAILED;
+    }
+
+    private boolean matchesAKey() {
+        KeyPage first = client.list(key, new ListOptions().setLimit(1).setHistoryBytes(true))
+                .await();
+        return Stream.concat(first.entries().stream().map(KeyValue::key), first.historyBytes().keySet().stream())
+                .anyMatch(found -> prefix || found.equals(key));
     }
 
     private static void requireTime(String text) {

@@ -45,8 +45,8 @@ public final class OptionsCheck {
             if (address.isEmpty()) {
                 throw invalid(
                         "addresses",
-                        "needs URLs such as http://localhost:8000, with a scheme but no path or user. Correct entry "
-                                + (addresses.size() + 1));
+                        "needs URLs such as http://localhost:8000, with a scheme but no path or user"
+                                + (urls.size() > 1 ? ". URL number " + (addresses.size() + 1) + " is not valid" : ""));
             }
             addresses.add(address.get());
             require(address.get().https() == addresses.get(0).https(), "addresses", "cannot mix http and https");
