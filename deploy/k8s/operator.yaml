@@ -83,7 +83,7 @@ spec:
                   description: The number of partitions. By default it is 128, or more if you start with over 25 workers.
                   type: integer
                   minimum: 1
-                  maximum: 65536
+                  maximum: 1024
                 paused: {description: "If true, the operator only reports the status, and tells new workers their zone.", type: boolean}
                 finalizeUpgradeAfter:
                   description: >-

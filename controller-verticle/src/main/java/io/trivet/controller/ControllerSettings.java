@@ -4,6 +4,7 @@ import io.trivet.console.ConsoleSettings;
 import io.trivet.controller.role.ClusterBootstrap;
 import io.trivet.controller.sites.SiteSettings;
 import io.trivet.core.planning.Planner;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterPolicy;
 import io.trivet.server.ServerSettings;
 import io.trivet.settings.Configuration;
@@ -45,8 +46,7 @@ public record ControllerSettings(
             "The longest wait for `BOOTSTRAP_WORKERS` once all map voters are up.");
     private static final Setting<Optional<Integer>> PARTITIONS = Setting.optional(
             "PARTITIONS",
-            // A cluster map must fit into one frame of the event bus.
-            SettingType.integer(1, 65_536),
+            SettingType.integer(1, ClusterMap.MAX_PARTITIONS),
             "The number of partitions. It cannot be changed after the first start. If unset, it is 128, or 256 if"
                     + " `BOOTSTRAP_WORKERS` is above 25, or 512 above 51. With more than 512, watches may be unable"
                     + " to resume.");

@@ -42,6 +42,7 @@ final class ControllerSettingsTest {
         assertEquals(512, partitions(json().put("BOOTSTRAP_WORKERS", 100)));
         assertEquals(512, partitions(json().put("BOOTSTRAP_WORKERS", 10_000)));
         assertEquals(16, partitions(json().put("BOOTSTRAP_WORKERS", 100).put("PARTITIONS", 16)));
+        assertTrue(refused(json().put("PARTITIONS", 1_025)).contains("1024"));
     }
 
     private static int partitions(JsonObject json) {

@@ -17,6 +17,7 @@ import io.trivet.core.sharing.SiteCodec;
 import io.trivet.core.sharing.SiteId;
 import io.trivet.core.sharing.VectorClock;
 import io.trivet.core.sharing.Version;
+import io.trivet.core.topology.ClusterMap;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -69,7 +70,7 @@ final class SiteConnectionsTest {
     @Test
     void acceptsAFullResponseAndTheHighestNumberOfPartitions() {
         PullResponder.Response full = response(FULL_RESPONSE, FULL_PAGE, row(version(KeyState.NEVER, "text/plain")));
-        PullResponder.Response idle = response(65_536, 0, SharedRow.NONE);
+        PullResponder.Response idle = response(ClusterMap.MAX_PARTITIONS, 0, SharedRow.NONE);
 
         assertEquals(full, receive(full));
         assertEquals(idle, receive(idle));
@@ -85,7 +86,7 @@ final class SiteConnectionsTest {
 
     @Test
     void refusesTooManyRowsOrBallotsWhileItReads() {
-        List<Ballot> ballots = Collections.nCopies(65_537, Ballot.NONE);
+        List<Ballot> ballots = Collections.nCopies(ClusterMap.MAX_PARTITIONS + 1, Ballot.NONE);
         for (PullResponder.Response sent : List.of(
                 response(1, 100_001, SharedRow.NONE),
                 response(1, 200, new SharedRow(clock(1_000), VectorClock.NONE, List.of())),

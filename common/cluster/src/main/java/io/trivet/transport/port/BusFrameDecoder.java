@@ -15,7 +15,7 @@ import java.util.Optional;
  * port share one event loop.
  */
 public final class BusFrameDecoder extends SimpleChannelInboundHandler<ByteBuf> implements PortLimits.Receiver {
-    /** The largest message is a cluster map: 65,536 partitions of up to 50 bytes each, and the workers. */
+    /** A cluster map must fit into one frame, because it is not sent in chunks. */
     public static final int MAX_FRAME_BYTES = 4 << 20;
 
     /** Enough for 256 nodes that each send 64 KiB at the same moment. */

@@ -18,6 +18,7 @@ import io.trivet.core.data.ByteWriter;
 import io.trivet.core.format.Format;
 import io.trivet.core.format.Formats;
 import io.trivet.core.sharing.SiteCodec;
+import io.trivet.core.topology.ClusterMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -28,8 +29,6 @@ public final class LinkCodec {
     private static final int INSTALL = 0;
     private static final int READ = 1;
     private static final int ACKNOWLEDGE = 2;
-
-    private static final int MAX_PARTITIONS = 65_536;
 
     /** A page has at most 509 rows. This leaves room for 97 versions and clock entries in each. */
     private static final int PAGE_ELEMENTS = 50_000;
@@ -98,8 +97,8 @@ public final class LinkCodec {
     /** Drops the last pages if their rows would need too much memory. The next pull asks for them again. */
     private static PullResponder.Response readPulled(ByteReader in) {
         long round = in.readVarint();
-        List<Ballot> received = in.allowElements(MAX_PARTITIONS).readList(1, ByteReader::readBallot);
-        int partitions = in.readVarint(MAX_PARTITIONS);
+        List<Ballot> received = in.allowElements(ClusterMap.MAX_PARTITIONS).readList(1, ByteReader::readBallot);
+        int partitions = in.readVarint(ClusterMap.MAX_PARTITIONS);
         SortedMap<Integer, PullPage> pages = new TreeMap<>();
         in.allowElements(2 * PAGE_ELEMENTS);
         for (int left = in.readVarint(partitions); left > 0; left--) {

@@ -34,7 +34,8 @@ public record ClusterMap(
     /** The partition that stores the map itself. */
     public static final int MAP_PARTITION = -1;
 
-    public static final int MAX_PARTITIONS = 1 << 20;
+    /** Each partition has its own elections and background work. With 4,096, these alone have overloaded a cluster. */
+    public static final int MAX_PARTITIONS = 1_024;
 
     public ClusterMap {
         workers = List.copyOf(workers);

@@ -32,7 +32,6 @@ public record WatchCursor(int clusterTag, int partitions, Map<Integer, WatchPosi
 
     private static final int HEADER_BYTES = 1 + 2 * Integer.BYTES;
     private static final int POSITION_BYTES = 2 * Long.BYTES;
-    private static final int MAX_PARTITIONS = 1 << 16;
 
     public WatchCursor {
         positions = Collections.unmodifiableMap(new TreeMap<>(positions));
@@ -54,7 +53,7 @@ public record WatchCursor(int clusterTag, int partitions, Map<Integer, WatchPosi
 
     /** Returns the event id, or an empty string if it would be too long or positions are missing. */
     String encode() {
-        if (!isComplete() && positions.size() != 1 || partitions > MAX_PARTITIONS) {
+        if (!isComplete() && positions.size() != 1) {
             return "";
         }
         ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + bodyBytes(!isComplete(), partitions))
@@ -89,7 +88,7 @@ public record WatchCursor(int clusterTag, int partitions, Map<Integer, WatchPosi
 
     /**
      * Decodes an event id, or returns empty if it is malformed. An id with the wrong partition count yields a cursor
-     * without positions. Its body is not inflated, because a forged id of 2 KB can claim 65,536 partitions.
+     * without positions.
      *
      * @param partitions the number of partitions in the cluster map
      */
@@ -119,7 +118,7 @@ public record WatchCursor(int clusterTag, int partitions, Map<Integer, WatchPosi
         int clusterTag = header.getInt();
         int claimed = header.getInt();
         boolean isGroup = format == GROUP_FORMAT;
-        if (format != FORMAT && !isGroup || claimed < 1 || claimed > MAX_PARTITIONS) {
+        if (format != FORMAT && !isGroup || claimed < 1 || claimed > ClusterMap.MAX_PARTITIONS) {
             throw new DataFormatException("malformed header");
         }
         if (claimed != partitions) {

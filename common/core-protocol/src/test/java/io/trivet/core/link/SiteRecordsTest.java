@@ -7,6 +7,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.sharing.SiteId;
+import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 import java.util.Collections;
 import java.util.Optional;
@@ -29,7 +30,7 @@ final class SiteRecordsTest {
     @Test
     void storesNoCursorsThatAPullCouldNotCarry() {
         assertEquals("sent", store(512, 2 * 1_025));
-        assertEquals("sent", store(65_536, 0));
+        assertEquals("sent", store(ClusterMap.MAX_PARTITIONS, 0));
         assertTrue(store(1, 3 << 20).contains("too large"));
     }
 }

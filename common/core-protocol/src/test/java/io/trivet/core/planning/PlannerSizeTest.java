@@ -9,7 +9,7 @@ import io.trivet.core.topology.ClusterMapDiff;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Plans for 1,000 workers and 16,384 partitions. Times depend on the machine, so they are only printed. */
+/** Plans for 200 workers and the most partitions. Times depend on the machine, so they are only printed. */
 class PlannerSizeTest {
 
     private static final int MAX_MOVES = 32;
@@ -18,7 +18,7 @@ class PlannerSizeTest {
 
     @Test
     void plansALargeClusterWithSmallDiffs() {
-        ClusterMap map = PlannerFixtures.placed(1_000, 3, 16_384, 3);
+        ClusterMap map = PlannerFixtures.placed(200, 3, ClusterMap.MAX_PARTITIONS, 3);
         ClusterHealth allUp = PlannerFixtures.allUp(map);
         ClusterHealth failure = PlannerFixtures.lost(map, "DEFGH");
         long begun = System.nanoTime();
@@ -38,7 +38,7 @@ class PlannerSizeTest {
 
         assertTrue(nothing.isEmpty());
         assertEquals(MAX_MOVES, MapTransitionChecker.moving(next));
-        assertTrue(whole.length < 2_000_000, "bytes: " + whole.length);
+        assertTrue(whole.length < 100_000, "bytes: " + whole.length);
         assertTrue(difference.length < 2_000, "bytes: " + difference.length);
         assertEquals(next, ClusterMapCodec.decodeDiff(difference).applyTo(map).orElseThrow());
     }

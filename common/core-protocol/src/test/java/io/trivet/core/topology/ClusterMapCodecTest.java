@@ -130,7 +130,7 @@ class ClusterMapCodecTest {
                         "worker-" + i + ".trivet.svc.cluster.local:7000",
                         "zone-" + i % 3))
                 .toList();
-        List<ClusterMap.Assignment> partitions = IntStream.range(0, 16_384)
+        List<ClusterMap.Assignment> partitions = IntStream.range(0, ClusterMap.MAX_PARTITIONS)
                 .mapToObj(p -> {
                     WorkerSet voters = WorkerSet.of(p % 1_000, (p + 333) % 1_000, (p + 666) % 1_000);
                     WorkerSet next = voters.without(p % 1_000).with((p + 1) % 1_000);
