@@ -71,13 +71,19 @@ final class AcceptRound {
             recordMissedWrites();
             end();
         } else if (proposer.hasEnded()) {
-            end();
-            chosen.tryFail(new ConsensusException("the leadership ended before the row was chosen"));
+            giveUp();
         } else if (leadership.nowMillis() >= deadlineMillis) {
             leadership.resign("no quorum stored a write in time");
+            giveUp();
         } else {
             sendToMissing(leadership.timeLimits().nextResendMillis(delayMillis), deadlineMillis);
         }
+    }
+
+    /** The task that waits for this round may hold memory of the lane, which outlives the leadership. */
+    private void giveUp() {
+        end();
+        chosen.tryFail(new ConsensusException("the leadership ended before the row was chosen"));
     }
 
     private void recordMissedWrites() {
