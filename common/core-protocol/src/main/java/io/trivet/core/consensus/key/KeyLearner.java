@@ -29,7 +29,7 @@ final class KeyLearner {
     /** Smaller values load even when memory is full. The number of keys bounds them. */
     static final int SMALL_VALUE_BYTES = 1 << 10;
 
-    private static final ConsensusException NO_MEMORY = new ConsensusException("there was no memory to load a key");
+    static final ConsensusException NO_MEMORY = new ConsensusException("there was no memory to load a key");
 
     private final KeyContext context;
     private final Leadership leadership;
@@ -47,10 +47,16 @@ final class KeyLearner {
         this.queue = queue;
     }
 
-    /** Must run as a task in the key's queue. Fails with a {@link KeyInDoubtException}, or ends the leadership. */
+    /**
+     * Must run as a task in the key's queue. Fails with a {@link KeyInDoubtException} or with {@link #NO_MEMORY}, or
+     * ends the leadership.
+     */
     Future<Void> learn() {
         return read().andThen(result -> {
             context.memory().release(reservedBytes);
+            if (result.cause() == NO_MEMORY) {
+                return; // Nothing was learned, and another leader would only get the same load.
+            }
             boolean inDoubt = result.cause() instanceof KeyInDoubtException;
             cache.setInDoubt(queue.key(), inDoubt);
             if (result.failed() && !inDoubt) {

@@ -15,6 +15,7 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.limit.LimitName;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -199,8 +200,10 @@ public final class KeyQueue {
     }
 
     private void onBatchFailed(Throwable cause) {
-        if (cause instanceof KeyInDoubtException) {
-            Rejected rejected = Rejected.because(Reason.DAMAGED);
+        if (cause instanceof KeyInDoubtException || cause == KeyLearner.NO_MEMORY) {
+            Rejected rejected = cause == KeyLearner.NO_MEMORY
+                    ? Rejected.overloaded(LimitName.LOADING_VALUES)
+                    : Rejected.because(Reason.DAMAGED);
             waiting.takeAll(any -> true).forEach(pending -> pending.respond(rejected));
         } else {
             leadership.resign("a write batch failed: " + cause.getMessage());

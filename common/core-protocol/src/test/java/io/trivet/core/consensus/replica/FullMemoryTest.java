@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.consensus.key.ValueMemory;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationOutcome.Found;
-import io.trivet.core.consensus.protocol.OperationOutcome.Reason;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation.Action;
+import io.trivet.core.limit.LimitName;
 import io.vertx.core.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,10 +59,10 @@ class FullMemoryTest {
     void aWriteIsRejectedWithoutEffectIfTheMemoryStaysFull() {
         Future<OperationResponse> delete = send("large", new Action.Delete());
         cluster.scheduler.advance(ConsensusSettings.Times.DEFAULT.quorumTimeoutMillis());
-        assertEquals(Reason.NOT_LEADER, ((Rejected) delete.result().outcome()).reason());
+        assertEquals(
+                Rejected.overloaded(LimitName.LOADING_VALUES), delete.result().outcome());
 
         memory.release(LIMIT + 1);
-        cluster.replica().tryToLead(ThreeReplicas.P);
         assertEquals(LARGE_BYTES, valueBytes(send("large", new Action.Get())));
     }
 
