@@ -3,6 +3,7 @@ package io.trivet.node;
 import io.trivet.core.backup.BackupRequest;
 import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.backup.BackupTransport;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.link.LinkRequest;
 import io.trivet.core.link.LinkRequestClient;
 import io.trivet.core.link.PullPage;
@@ -37,6 +38,11 @@ public record RpcLeaderClient(RpcEndpoint endpoint, ClusterInfo cluster, Address
     @Override
     public Optional<ClusterMap> map() {
         return cluster.map();
+    }
+
+    @Override
+    public LimitRegistry limits() {
+        return endpoint.memory().limits();
     }
 
     @Override

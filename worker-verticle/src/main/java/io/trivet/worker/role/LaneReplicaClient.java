@@ -10,6 +10,8 @@ import io.trivet.core.consensus.protocol.TimeLimits;
 import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.quota.QuotaStatus;
 import io.trivet.core.topology.ClusterMap;
@@ -32,6 +34,8 @@ final class LaneReplicaClient implements ReplicaClient {
     /** Limits how long a lost request with a large row occupies memory. */
     private static final long LARGE_TIMEOUT_MILLIS = 5_000;
 
+    private static final int MAX_UNANSWERED = 100_000;
+
     private final AddressLookup directory;
     private final Supplier<List<QuotaStatus>> quotas;
     private final LimitRegistry limits;
@@ -39,6 +43,7 @@ final class LaneReplicaClient implements ReplicaClient {
     private final ReplicaLatency latency;
     private final TimeLimits timeLimits = new TimeLimits(ConsensusSettings.Times.DEFAULT, this);
     private final Map<Sent, Long> unanswered = new HashMap<>();
+    private final Limit unansweredCount;
     private Optional<RpcEndpoint> endpoint = Optional.empty();
     private Optional<LaneReplicas> localReplicas = Optional.empty();
     private int self;
@@ -59,6 +64,7 @@ final class LaneReplicaClient implements ReplicaClient {
     LaneReplicaClient(
             AddressLookup directory, Supplier<List<QuotaStatus>> quotas, LimitRegistry limits, Scheduler scheduler) {
         this.limits = limits;
+        this.unansweredCount = limits.open(LimitName.REPLICA_REQUESTS, MAX_UNANSWERED);
         this.quotas = quotas;
         this.scheduler = scheduler;
         this.directory = directory;
@@ -165,8 +171,16 @@ final class LaneReplicaClient implements ReplicaClient {
         if (since != null && (worker == self || scheduler.nowMillis() - since < resendMillis)) {
             return Future.failedFuture("the same request is still in flight");
         }
+        if (since == null && !unansweredCount.tryTake(1)) {
+            return Future.failedFuture("too many requests are in flight");
+        }
         unanswered.put(sent, scheduler.nowMillis());
-        return sendOnce(worker, call).andThen(answered -> unanswered.remove(sent));
+        return sendOnce(worker, call).andThen(answered -> forget(sent));
+    }
+
+    private void forget(Sent sent) {
+        unanswered.remove(sent);
+        unansweredCount.set(unanswered.size());
     }
 
     private Future<ReplicaResponse> sendOnce(int worker, RpcRequest.ToReplica call) {

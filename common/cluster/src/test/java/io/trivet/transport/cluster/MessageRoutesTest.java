@@ -3,7 +3,9 @@ package io.trivet.transport.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.limit.LimitRegistry;
+import io.trivet.fixture.LimitAssertions;
 import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -40,7 +42,8 @@ final class MessageRoutesTest {
     void limitsTheBytesQueuedForABlockedEventLoop(Vertx vertx, VertxTestContext test) {
         CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
-        CountDownLatch handled = new CountDownLatch(1);
+        CountDownLatch handled = new CountDownLatch(5);
+        MemoryBudget memory = new MemoryBudget(LimitRegistry.unread(), 64L << 20);
         MessageRoutes.Inbox inbox = new MessageRoutes.Inbox(
                 task -> vertx.runOnContext(turn -> task.run()),
                 body -> {
@@ -48,7 +51,7 @@ final class MessageRoutesTest {
                     test.verify(release::await);
                     handled.countDown();
                 },
-                new MemoryBudget(LimitRegistry.unread(), 4L << 20));
+                memory.part(LimitName.RPC_INBOX, 4L << 20));
         assertTrue(inbox.offer(LARGE));
         test.verify(begun::await);
         // The first message has left the queue, and its handler blocks the event loop.
@@ -59,6 +62,7 @@ final class MessageRoutesTest {
         assertEquals(4, taken);
         release.countDown();
         test.verify(handled::await);
+        LimitAssertions.assertReachedAndLeft(memory.limits(), LimitName.RPC_INBOX);
         test.completeNow();
     }
 }

@@ -4,12 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.limit.LimitRegistry;
+import io.trivet.fixture.LimitAssertions;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
 import io.trivet.fixture.VirtualTime;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.transport.message.EventBusAddresses;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +30,7 @@ class RelayTransportTest {
     private final VirtualTime time = new VirtualTime();
     private final Map<String, TestNode> nodes = new TreeMap<>();
     private final Set<List<TestNode>> cuts = new HashSet<>();
+    private Future<Void> socketsHaveRoom = Future.succeededFuture();
     private final TestNode w1 = new TestNode("w1");
     private final TestNode w2 = new TestNode("w2");
     private final TestNode w3 = new TestNode("w3");
@@ -61,6 +66,12 @@ class RelayTransportTest {
                 time.schedule(1, () -> to.receive(address, body));
             }
             return true;
+        }
+
+        @Override
+        public boolean send(String address, Buffer body, Runnable written) {
+            socketsHaveRoom.onSuccess(room -> written.run());
+            return send(address, body);
         }
 
         private void receive(String address, Buffer body) {
@@ -119,6 +130,24 @@ class RelayTransportTest {
         advance(10);
         assertEquals(List.of(1, 1), List.of(w1.received, w2.received));
         assertEquals(0, w3.memory.used() + w4.memory.used());
+    }
+
+    @Test
+    void aRelayDropsMessagesOnlyWhileItsSocketIsFull() {
+        advance(2_000);
+        List.of(w1, w2, w3).forEach(node -> cut(node, w4));
+        cut(w1, w2);
+        advance(5_000);
+        Promise<Void> room = Promise.promise();
+        socketsHaveRoom = room.future();
+        for (int i = 0; i < 100; i++) {
+            w1.relays.send(w2.prefix + EventBusAddresses.MAIN_ENDPOINT, Buffer.buffer(new byte[10_000]));
+        }
+        advance(10);
+        room.complete();
+
+        LimitAssertions.assertReachedAndLeft(w3.memory.limits(), LimitName.RPC_RELAY);
+        assertEachMessageArrivesOnce();
     }
 
     @ParameterizedTest

@@ -25,10 +25,12 @@ public enum LimitName {
     SNAPSHOT_MEMORY("bytes that one storage thread keeps for running snapshots"),
     WATCH_HISTORY("bytes of the recent changes of one watched partition", Use.CACHE),
     WATCH_POLLS("gateways that wait for the changes of one storage thread"),
+    WATCH_CATCH_UPS("polls of one gateway for the watchers that catch up"),
     WATCH_SCANS("prefixes that one storage thread scans for watches that catch up"),
     BACKUP_SESSIONS("backups that read from one storage thread"),
     BACKUP_CHANGES("bytes of the keys of one storage thread that have changed during backups"),
 
+    REPLICA_REQUESTS("large or slow requests of one storage thread that replicas have not answered"),
     RPC_ADDRESSES("addresses with which one event loop exchanges messages", Use.CACHE),
     RPC_REQUESTS("unanswered requests of one event loop"),
     RPC_ADDRESS_REQUESTS("unanswered requests to one address"),

@@ -1,6 +1,8 @@
 package io.trivet.core.watch;
 
 import io.trivet.core.Scheduler;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.watch.ChangeBatch.PartitionChanges;
 import io.trivet.core.watch.ChangePoll.PartitionPosition;
 import java.util.ArrayList;
@@ -30,10 +32,11 @@ final class WatchCatchUp {
     /** Partitions whose last poll returned nothing. They are not polled again before the next tick. */
     private final Set<Integer> deferredPartitions = new HashSet<>();
 
-    private int openPolls;
+    private final Limit openPolls;
 
     WatchCatchUp(WatchFeedClient source, ChangePoller poller, Scheduler scheduler) {
         this.source = source;
+        this.openPolls = source.limits().open(LimitName.WATCH_CATCH_UPS, MAX_OPEN_POLLS);
         this.poller = poller;
         this.scheduler = scheduler;
     }
@@ -47,12 +50,15 @@ final class WatchCatchUp {
 
     /** Skips sessions that are not writable. The next tick queues them again. */
     private void startPolls() {
-        while (openPolls < MAX_OPEN_POLLS && !waiting.isEmpty()) {
+        while (openPolls.hasRoom(1) && !waiting.isEmpty()) {
             WatchSession session = waiting.iterator().next();
             waiting.remove(session);
             if (session.mustCatchUp() && session.isWritable()) {
                 poll(session);
             }
+        }
+        if (!waiting.isEmpty()) {
+            openPolls.refuse();
         }
     }
 
@@ -80,7 +86,7 @@ final class WatchCatchUp {
     private void poll(WatchSession session, String address, List<PartitionPosition> all) {
         List<PartitionPosition> positions =
                 all.stream().limit(MAX_PARTITIONS_PER_POLL).toList();
-        openPolls++;
+        openPolls.add(1);
         session.startPoll(positions);
         PrefixSet keys = new PrefixSet(List.of(session.filter().prefix()));
         ChangePoll poll = new ChangePoll(positions, session.filter().includeValues(), 0, Optional.empty(), keys);
@@ -99,7 +105,7 @@ final class WatchCatchUp {
 
     /** A session that made no progress waits for the next tick. */
     private void onPollFinished(WatchSession session, List<PartitionPosition> positions) {
-        openPolls--;
+        openPolls.release(1);
         if (session.finishPoll(positions)) {
             waiting.add(session);
         }
