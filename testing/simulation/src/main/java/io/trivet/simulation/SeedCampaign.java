@@ -80,6 +80,9 @@ final class SeedCampaign {
         double seconds = elapsedSeconds();
         double rate = total.runs / seconds;
         out.println("seeds " + firstSeed + ".." + (firstSeed + total.runs - 1) + ": " + total);
+        if (!total.runsAtLimit.isEmpty()) {
+            out.println("runs that have reached each limit: " + total.describeLimits());
+        }
         out.printf(
                 "%d histories, %d operations, %d violations, %.1f s: %.1f histories/s, %.1f per core%n",
                 total.runs, total.operations, violations, seconds, rate, rate / options.threads);

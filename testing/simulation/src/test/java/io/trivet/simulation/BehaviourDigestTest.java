@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("51f34c9c71782f21", digest("--seeds", "32"));
+        assertEquals("3107d9464830661c", digest("--seeds", "32"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("720a9d34e8704f91", digest("--seeds", "10", "--watch"));
+        assertEquals("56186e835c55997c", digest("--seeds", "10", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("13b3275abe7d8dfe", digest("--seeds", "5", "--transactions"));
+        assertEquals("fb65eac69c0d383a", digest("--seeds", "5", "--transactions"));
     }
 }

@@ -20,19 +20,20 @@ public final class Mutants {
                         ExactlyOnceMutants.ALL,
                         DiskMutants.ALL,
                         ListMutants.ALL,
-                        FolderMutants.ALL)
+                        FolderMutants.ALL,
+                        LeakMutants.ALL)
                 .flatMap(List::stream)
                 .toList();
     }
 
     /** Returns the mutants that only runs with watch clients can catch. */
     public static List<Mutant> watch() {
-        return WatchMutants.ALL;
+        return concat(WatchMutants.ALL, LeakMutants.OF_WATCHES);
     }
 
     /** Returns the mutants that only runs with backups can catch. */
     public static List<Mutant> backup() {
-        return BackupMutants.ALL;
+        return concat(BackupMutants.ALL, LeakMutants.OF_BACKUPS);
     }
 
     /** Returns the mutants that only runs with transactions and backups can catch. */
@@ -59,7 +60,11 @@ public final class Mutants {
 
     /** Returns the mutants that only runs with the real time limits can catch. */
     public static List<Mutant> healing() {
-        return NodeMutants.ALL;
+        return concat(NodeMutants.ALL, LeakMutants.OF_NODES);
+    }
+
+    private static List<Mutant> concat(List<Mutant> first, List<Mutant> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
     public static Mutant named(String name) {

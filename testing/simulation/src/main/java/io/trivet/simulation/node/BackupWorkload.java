@@ -18,9 +18,13 @@ final class BackupWorkload {
     BackupWorkload(RunProfile profile, SeededRandom random) {
         this.random = random;
         this.intervalMillis = profile.times().stretch() * MAX_INTERVAL_MILLIS;
+        this.settings = drawSettings(profile, random);
+    }
+
+    static BackupSettings drawSettings(RunProfile profile, SeededRandom random) {
         BackupSettings quick =
                 new BackupSettings(random.between(1, 3), 60, random.between(10, 80), random.between(5, 100), 10, 1_000);
-        this.settings = profile.hasRealLimits() ? withRealTimes(quick.pageKeys()) : quick;
+        return profile.hasRealLimits() ? withRealTimes(quick.pageKeys()) : quick;
     }
 
     private static BackupSettings withRealTimes(int pageKeys) {

@@ -37,6 +37,21 @@ enum Fault {
             List.of(PAUSE, PAUSE, PAUSE, KILL, KILL, CUT, ISOLATE, HANDOVER, ELECTION);
     private static final List<Fault> OF_DATABASES =
             List.of(BREAK_CONNECTIONS, BREAK_CONNECTIONS, FAIL_COMMIT, STALL_DATABASE, RESTART_DATABASE);
+    /** Most of these leave the lanes running, so that a leak stays visible. */
+    static final List<Fault> DURING_LAST_BURSTS = List.of(
+            PAUSE,
+            PAUSE,
+            CUT,
+            ISOLATE,
+            HANDOVER,
+            HANDOVER,
+            ELECTION,
+            ELECTION,
+            KILL,
+            FAIL_COMMIT,
+            STALL_DATABASE,
+            FILL_DISK);
+
     private static final List<Fault> OF_IDENTITIES = List.of(SECOND_PROCESS, SECOND_PROCESS, LOSE_DISK);
 
     static Fault draw(RunProfile.Kind kind, SeededRandom random) {

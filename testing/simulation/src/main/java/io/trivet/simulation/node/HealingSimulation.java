@@ -23,6 +23,7 @@ public final class HealingSimulation {
     private static final int SINGLE_FAULTS = 3;
     private static final int SEEDS_PER_LONG_OUTAGE = 25;
     private static final int SEEDS_PER_REFILL = 25;
+    private static final int SEEDS_PER_ROLLING_RESTART = 25;
     private static final int REFILL_ROUNDS = 3;
 
     private enum Kind {
@@ -42,6 +43,7 @@ public final class HealingSimulation {
 
     private final SeededRandom random;
     private final Kind kind;
+    private final boolean endsWithRollingRestart;
     private final NodeCluster cluster;
     private final NodeNemesis nemesis;
     private final Workloads workloads;
@@ -53,6 +55,7 @@ public final class HealingSimulation {
                 : random.pick(List.of(Kind.MANY_FAULTS, Kind.MANY_FAULTS, Kind.EARLY_FAULTS, Kind.SINGLE_FAULTS));
         Kind usual = seed % SEEDS_PER_REFILL == 2 ? Kind.REFILLS : drawn;
         this.kind = seed % SEEDS_PER_LONG_OUTAGE == 0 ? Kind.LONG_OUTAGE : usual;
+        this.endsWithRollingRestart = seed % SEEDS_PER_ROLLING_RESTART == 4;
         int rounds = switch (kind) {
             case SINGLE_FAULTS -> SINGLE_FAULTS;
             case REFILLS -> REFILL_ROUNDS;
@@ -60,8 +63,11 @@ public final class HealingSimulation {
         };
         RunProfile profile = RunProfile.ofHealing(random, options.operations() / rounds);
         RunOptions drawnOptions = drawWorkloads(options);
-        this.cluster = new NodeCluster(new VirtualTime(), random.fork(), profile, drawnOptions);
-        this.workloads = new Workloads(cluster, random.fork(), drawnOptions);
+        SeededRandom burstRandom = new SeededRandom(~seed);
+        boolean hasBursts = (kind == Kind.MANY_FAULTS || kind == Kind.EARLY_FAULTS) && burstRandom.oneIn(2);
+        SmallLimits limits = hasBursts ? SmallLimits.draw(profile, burstRandom) : SmallLimits.NONE;
+        this.cluster = new NodeCluster(new VirtualTime(), random.fork(), profile, drawnOptions, limits);
+        this.workloads = new Workloads(cluster, random.fork(), drawnOptions, burstRandom);
         this.nemesis = new NodeNemesis(cluster, random.fork());
     }
 
@@ -116,11 +122,15 @@ public final class HealingSimulation {
         cluster.heal();
         // This comes before the final reads, because they would elect leaders and end intents.
         awaitHealing();
+        if (endsWithRollingRestart) {
+            new RollingRestart(cluster, this::awaitHealing).run();
+        }
         return cluster.invariants()
                 .violation()
                 .or(cluster::checkKeysReadable)
                 .or(workloads::check)
-                .or(cluster::checkHistory);
+                .or(cluster::checkHistory)
+                .or(() -> workloads.checkRest(nemesis));
     }
 
     private void runClients() {

@@ -2,9 +2,13 @@ package io.trivet.simulation.node;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.fixture.VirtualTime;
+import io.trivet.memory.MemoryBudget;
 import io.trivet.simulation.run.LogCapture;
 import io.trivet.simulation.run.RunCounters;
 import io.trivet.simulation.run.RunOptions;
@@ -20,30 +24,60 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Holds the real nodes of one run. */
 final class NodeCluster extends TestedCluster {
+    private static final int MEMORY_BYTES = 64 << 20;
+
     private final SeededRandom random;
     private final SimBus bus;
     private final NodeSettings settings;
     private final SimDisks disks = new SimDisks(this);
     private final List<SimNode> nodes = new ArrayList<>();
+    private final List<LimitRegistry> limitsOfAllProcesses = new ArrayList<>();
     private Optional<SimNode> avoided = Optional.empty();
     private Consumer<SimNode> onNewMap = first -> {};
     private int nextIndex;
     private long clockError;
     private boolean hasMapQuorum = true;
 
-    NodeCluster(VirtualTime time, SeededRandom random, RunProfile profile, RunOptions options) {
+    NodeCluster(VirtualTime time, SeededRandom random, RunProfile profile, RunOptions options, SmallLimits limits) {
         super(time, profile, new RunTrace(time, options.traced()), new RunCounters(), options.transactions());
         this.random = random;
         this.bus = new SimBus(this, random.fork());
-        this.settings = new NodeSettings(profile, random);
+        this.settings = new NodeSettings(profile, random, limits);
     }
 
     @Override
     public RunResult run(long seed, String kind, RunOptions options, Supplier<Optional<String>> steps) {
-        return LogCapture.during(() -> super.run(seed, kind, options, steps), new NodeLog(this)::add);
+        RunResult result = LogCapture.during(
+                () -> super.run(seed, kind, options, () -> withLimitsInTrace(steps)), new NodeLog(this)::add);
+        for (LimitName name : LimitName.values()) {
+            boolean reached = limitsOfAllProcesses.stream().anyMatch(limits -> limits.refusals(name) > 0);
+            counters().runsAtLimit.put(name.label(), reached ? 1L : 0L);
+        }
+        return result;
+    }
+
+    private Optional<String> withLimitsInTrace(Supplier<Optional<String>> steps) {
+        Optional<String> violation = steps.get();
+        for (SimNode node : nodes) {
+            LimitRegistry limits = node.process().node().limits();
+            Stream.of(LimitName.values())
+                    .filter(name -> limits.refusals(name) > 0)
+                    .forEach(name -> trace().add(() -> node + " has reached " + name.label() + " "
+                            + limits.refusals(name) + " times, and now uses "
+                            + limits.named(name).map(Limit::used).sorted().toList()));
+        }
+        return violation;
+    }
+
+    MemoryBudget newMemory() {
+        LimitRegistry limits =
+                new LimitRegistry(time()::now, settings.smallLimits().ceilings());
+        limitsOfAllProcesses.add(limits);
+        return new MemoryBudget(limits, MEMORY_BYTES);
     }
 
     void start() {

@@ -19,13 +19,14 @@ import java.util.Optional;
 /** Injects faults into the nodes, and sends an operator's commands. */
 final class NodeNemesis {
     private static final int MAX_WORKERS = 6;
+    private static final int SETTLE_MILLIS = 3_000;
 
     private final NodeCluster cluster;
     private final SeededRandom random;
     private final RunProfile.Kind kind;
     private final RunTimes.FaultPace pace;
     private final Map<SimNode, SimDatabase.Snapshot> backups = new HashMap<>();
-    private long quietAt;
+    private long faultsEndAt = -SETTLE_MILLIS;
 
     NodeNemesis(NodeCluster cluster, SeededRandom random) {
         this.cluster = cluster;
@@ -126,17 +127,27 @@ final class NodeNemesis {
         }
     }
 
+    boolean haveFaultsEnded() {
+        return cluster.time().now() > faultsEndAt;
+    }
+
     boolean isQuiet() {
-        return cluster.time().now() > quietAt;
+        return cluster.time().now() > faultsEndAt + SETTLE_MILLIS;
     }
 
     void inject(Fault fault, SimNode node) {
-        if (cluster.isHealed() || !node.time().isAlive()) {
+        if (!cluster.isHealed()) {
+            injectEvenIfHealed(fault, node);
+        }
+    }
+
+    void injectEvenIfHealed(Fault fault, SimNode node) {
+        if (!node.time().isAlive()) {
             return;
         }
         int millis = (random.oneIn(pace.longOdds()) ? pace.longer() : pace.usual()).draw(random);
         int partition = random.below(cluster.profile().shape().partitions());
-        quietAt = Math.max(quietAt, cluster.time().now() + millis + 3_000);
+        faultsEndAt = Math.max(faultsEndAt, cluster.time().now() + millis);
         cluster.trace().add(() -> "fault: " + fault + " at " + node + " for " + millis + " ms");
         switch (fault) {
             case PAUSE -> node.time().pause(cluster.time().now() + millis);

@@ -1,6 +1,8 @@
 package io.trivet.simulation.node;
 
 import io.trivet.controller.ControllerVerticle;
+import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.watch.WatchFeed;
 import io.trivet.node.ClusterNode;
 import io.trivet.settings.Configuration;
@@ -30,9 +32,11 @@ final class NodeSettings {
     private final boolean backupsOverflow;
     private final WatchFeed.Limits watchLimits;
     private final JsonObject json;
+    private final SmallLimits smallLimits;
 
-    NodeSettings(RunProfile profile, SeededRandom random) {
+    NodeSettings(RunProfile profile, SeededRandom random, SmallLimits smallLimits) {
         this.profile = profile;
+        this.smallLimits = smallLimits;
         this.hasZones = profile.kind() == RunProfile.Kind.HEALING && random.oneIn(3);
         this.backupsOverflow = random.oneIn(5);
         this.watchLimits = new WatchFeed.Limits(random.between(1, 6), 256 << 10, random.oneIn(2) ? 0 : 64);
@@ -49,6 +53,10 @@ final class NodeSettings {
         if (!profile.hasRealLimits()) {
             json.put("DOWN_AFTER", "3s").put("REPLACE_AFTER", "100ms");
         }
+    }
+
+    SmallLimits smallLimits() {
+        return smallLimits;
     }
 
     boolean hasZones() {
@@ -68,13 +76,26 @@ final class NodeSettings {
         LaneEnvironment.Tuning tuning = real.tuning();
         if (!profile.hasRealLimits()) {
             long backupBytes = backupsOverflow ? TINY_BACKUP_BYTES : tuning.backupKeyBytes();
-            tuning = new LaneEnvironment.Tuning(STALL_MILLIS, RECONNECT_MILLIS, backupBytes, profile.settings());
+            tuning = new LaneEnvironment.Tuning(STALL_MILLIS, RECONNECT_MILLIS, backupBytes, consensus());
         }
         return new Worker.Settings(ofNode(real.node()), tuning, watchLimits, real.isAlone());
     }
 
+    /** A partition refuses keys for lack of memory only once it has more than its own share. */
+    private ConsensusSettings consensus() {
+        ConsensusSettings.Limits usual = profile.settings().limits();
+        ConsensusSettings.Cache cache = usual.cache();
+        long share = smallLimits.ceilings().getOrDefault(LimitName.CACHED_VALUES, cache.bytes()) / 4;
+        ConsensusSettings.Cache smaller =
+                new ConsensusSettings.Cache(cache.keys(), share, cache.laneBytes(), cache.packedBytes());
+        return new ConsensusSettings(
+                profile.settings().times(),
+                new ConsensusSettings.Limits(
+                        usual.recentIds(), smaller, usual.pendingOperations(), usual.missedKeys(), usual.pageSize()));
+    }
+
     @Override
     public String toString() {
-        return json + (hasZones ? " in zones" : "");
+        return json + (hasZones ? " in zones " : " ") + smallLimits;
     }
 }

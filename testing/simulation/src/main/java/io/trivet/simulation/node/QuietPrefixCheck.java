@@ -27,6 +27,7 @@ final class QuietPrefixCheck {
 
     private final NodeCluster cluster;
     private final SeededRandom random;
+    private boolean stopped;
 
     QuietPrefixCheck(NodeCluster cluster, SeededRandom random) {
         this.cluster = cluster;
@@ -46,6 +47,8 @@ final class QuietPrefixCheck {
         }
         cluster.runUntil(cluster.time().now() + 4 * BUSY_MILLIS, () -> false);
         cluster.await(20_000, () -> watchers.stream().allMatch(watcher -> watcher.wasReset || watcher.isCurrent()));
+        stopped = true;
+        watchers.forEach(watcher -> watcher.subscription.ifPresent(WatchHub.Subscription::cancel));
         return cluster.invariants()
                 .violation()
                 .or(() -> watchers.stream()
@@ -80,6 +83,9 @@ final class QuietPrefixCheck {
         }
 
         void connect() {
+            if (stopped) {
+                return;
+            }
             SimWatchHub gateway = cluster.pickGateway(random).process().watches();
             if (known.isEmpty() && random.oneIn(3)) {
                 gateway.rejectPolls(partition, 300);

@@ -1,10 +1,8 @@
 package io.trivet.simulation.node;
 
-import io.trivet.core.limit.LimitRegistry;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.simulation.run.SeededRandom;
-import io.trivet.simulation.workload.TestedCluster;
 import io.trivet.simulation.world.SimNetwork;
 import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.rpc.ClusterNetwork;
@@ -27,11 +25,15 @@ final class SimBus {
     /** TCP delivers the messages of a short cut late. A longer cut closes the connection, which loses them. */
     private static final long MAX_HELD_MILLIS = 2_000;
 
-    private final TestedCluster cluster;
+    /** The sockets take smaller messages even while they are congested. */
+    private static final int SMALL_BYTES = 1_000;
+
+    private final NodeCluster cluster;
     private final SeededRandom random;
     private final SimNetwork network;
     private final Map<String, Port> ports = new TreeMap<>();
     private final Map<List<Integer>, Link> links = new HashMap<>();
+    private long congestedUntil;
     private BiConsumer<String, Buffer> onMessage = (address, body) -> {};
 
     private static final class Link {
@@ -41,7 +43,7 @@ final class SimBus {
         private long lagUntil;
     }
 
-    SimBus(TestedCluster cluster, SeededRandom random) {
+    SimBus(NodeCluster cluster, SeededRandom random) {
         this.cluster = cluster;
         this.random = random;
         this.network =
@@ -64,6 +66,11 @@ final class SimBus {
         }
     }
 
+    /** Until then, no sender learns that its large messages were written. So their queues fill. */
+    void congest(long millis) {
+        congestedUntil = cluster.time().now() + millis;
+    }
+
     /** Heartbeats fall further and further behind. A sudden delay would make the nodes use a relay. */
     void delayHeartbeats(int from, int to, long millis) {
         Link link = link(from, to);
@@ -82,7 +89,7 @@ final class SimBus {
         private final String session = EventBusAddresses.newSession(random.generator());
         private final String prefix;
         private final Map<String, Handler<Buffer>> handlers = new HashMap<>();
-        private final MemoryBudget memory = new MemoryBudget(LimitRegistry.unread(), 64 << 20);
+        private final MemoryBudget memory = cluster.newMemory();
         private Optional<Listener> joined = Optional.empty();
 
         Port(int machine, String node, SimScheduler time) {
@@ -143,6 +150,17 @@ final class SimBus {
                             cluster.profile().hasRealLimits() || !address.endsWith(EventBusAddresses.RELAY_ENDPOINT))
                     .ifPresent(to -> deliver(to, address, body));
             return isJoined();
+        }
+
+        @Override
+        public boolean send(String address, Buffer body, Runnable written) {
+            long delayMillis = congestedUntil - cluster.time().now();
+            return ClusterNetwork.super.send(
+                    address,
+                    body,
+                    delayMillis > 0 && body.length() > SMALL_BYTES
+                            ? () -> time.schedule(delayMillis, written)
+                            : written);
         }
 
         @Override

@@ -13,6 +13,7 @@ import io.trivet.core.watch.WatchEvent;
 import io.trivet.core.watch.WatchFilter;
 import io.trivet.core.watch.WatchHub;
 import io.trivet.simulation.run.SeededRandom;
+import io.trivet.simulation.workload.TestedCluster;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -163,7 +164,7 @@ final class SimWatchClient {
     }
 
     private void apply(Bytes key, Optional<RowStamp> state) {
-        state.filter(etag -> key.startsWith(prefix))
+        state.filter(etag -> key.startsWith(prefix) && !key.startsWith(TestedCluster.BURST_PREFIX))
                 .ifPresentOrElse(etag -> localEtags.put(key, etag), () -> localEtags.remove(key));
     }
 

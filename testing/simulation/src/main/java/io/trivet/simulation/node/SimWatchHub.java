@@ -1,6 +1,7 @@
 package io.trivet.simulation.node;
 
 import io.trivet.core.Scheduler;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.ChangePoll;
@@ -21,6 +22,7 @@ final class SimWatchHub implements WatchFeedClient {
     private final WatchFeedClient leaders;
     private final Scheduler time;
     private final WatchHub hub;
+
     private final Map<String, Long> rejectedUntil = new HashMap<>();
 
     SimWatchHub(WatchFeedClient leaders, Scheduler time) {
@@ -41,6 +43,11 @@ final class SimWatchHub implements WatchFeedClient {
     @Override
     public Optional<ClusterMap> map() {
         return leaders.map();
+    }
+
+    @Override
+    public LimitRegistry limits() {
+        return leaders.limits();
     }
 
     @Override

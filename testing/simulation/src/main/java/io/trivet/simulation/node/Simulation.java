@@ -13,10 +13,13 @@ import java.util.function.Supplier;
  * short, so that many elections, repairs and purges fit into one run.
  */
 public final class Simulation {
+    public static final int SEEDS_PER_RUN_WITH_BURSTS = 5;
+
     private static final int BOOTSTRAP_LIMIT_MILLIS = 20_000;
     private static final int SETTLE_MILLIS = 700;
     private static final int MAX_RUN_MILLIS = 120_000;
     private static final int SEEDS_PER_SLOW_RUN = 16;
+
     private static final int SEEDS_PER_DAMAGED_RUN = 4;
     private static final int SEEDS_PER_RUN_WITH_FULL_DISKS = 11;
 
@@ -36,9 +39,12 @@ public final class Simulation {
             drawn = drawn.slowed();
         }
         this.profile = options.watched() && drawn.canCheckExpiry() ? drawn.withRareSweeps() : drawn;
-        this.cluster = new NodeCluster(new VirtualTime(), random.fork(), profile, options);
+        SeededRandom burstRandom = new SeededRandom(~seed);
+        boolean hasBursts = seed % SEEDS_PER_RUN_WITH_BURSTS == 0 && profile.hasFaults();
+        SmallLimits limits = hasBursts ? SmallLimits.draw(profile, burstRandom) : SmallLimits.NONE;
+        this.cluster = new NodeCluster(new VirtualTime(), random.fork(), profile, options, limits);
         this.nemesis = new NodeNemesis(cluster, random.fork());
-        this.workloads = new Workloads(cluster, random.fork(), options);
+        this.workloads = new Workloads(cluster, random.fork(), options, burstRandom);
         this.wrongClocks = WrongClocks.forSeed(seed, options, cluster);
     }
 
@@ -81,6 +87,7 @@ public final class Simulation {
     }
 
     private Optional<String> checkResult() {
+        workloads.awaitLostRequests();
         cluster.await(BOOTSTRAP_LIMIT_MILLIS, cluster::areGatewaysReady);
         return cluster.invariants()
                 .violation()
@@ -92,7 +99,8 @@ public final class Simulation {
                 .or(this::checkIntentsEnd)
                 .or(cluster::checkHistory)
                 .or(() -> wrongClocks.flatMap(WrongClocks::checkRecovery))
-                .or(workloads::checkWatchesOnHealedCluster);
+                .or(workloads::checkWatchesOnHealedCluster)
+                .or(() -> workloads.checkRest(nemesis));
     }
 
     /** This check comes before the final reads, because a read would make a leader notice a forgotten intent. */

@@ -7,6 +7,7 @@ import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.WatchEvent;
 import io.trivet.core.watch.WatchFilter;
+import io.trivet.core.watch.WatchHub;
 import io.trivet.simulation.run.SeededRandom;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ final class WatchedExpiryCheck {
     private final SeededRandom random;
     private final Set<Bytes> reported = new HashSet<>();
     private final List<Bytes> unreported = new ArrayList<>();
+    private final List<WatchHub.Subscription> subscriptions = new ArrayList<>();
     private final long lanesLostBefore;
     private boolean reset;
 
@@ -62,7 +64,12 @@ final class WatchedExpiryCheck {
                                 .filter(change -> change.kind() == Change.Kind.EXPIRE)
                                 .forEach(change -> reported.add(change.key()));
                     }
-                });
+                })
+                .ifPresent(subscriptions::add);
+    }
+
+    void stop() {
+        subscriptions.forEach(WatchHub.Subscription::cancel);
     }
 
     private void write(Bytes key) {

@@ -1,25 +1,35 @@
 package io.trivet.simulation.node;
 
+import io.trivet.core.limit.LimitName;
 import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.SeededRandom;
 import java.util.Optional;
 
 /** The watches, backups and histories that run beside the clients, as far as the options ask for them. */
 final class Workloads {
+    private static final int LOST_REQUEST_MILLIS = 15_000;
+
     private final NodeCluster cluster;
     private final SeededRandom random;
     private final RunOptions options;
     private final WatchWorkload watchers = new WatchWorkload();
     private final BackupWorkload backups;
+    private final SeededRandom burstRandom;
+    private final Bursts bursts;
 
-    Workloads(NodeCluster cluster, SeededRandom random, RunOptions options) {
+    Workloads(NodeCluster cluster, SeededRandom random, RunOptions options, SeededRandom burstRandom) {
         this.cluster = cluster;
         this.random = random;
         this.options = options;
         this.backups = new BackupWorkload(cluster.profile(), random.fork());
+        this.burstRandom = burstRandom;
+        this.bursts = new Bursts(cluster, burstRandom, options);
     }
 
     void start() {
+        if (hasBursts()) {
+            bursts.sendDuringFaults();
+        }
         if (options.watched()) {
             watchers.start(cluster, random);
         }
@@ -31,10 +41,21 @@ final class Workloads {
         }
     }
 
+    private boolean hasBursts() {
+        return cluster.settings().smallLimits().hasBursts();
+    }
+
     /** A watch that catches up may miss a damaged row. So runs with watches have no damage. */
     void addDamage() {
         if (!options.watched()) {
             cluster.disks().damageUntilHealed(random.fork());
+        }
+    }
+
+    /** A lost request keeps its place until its timeout, so a few of them can fill a small limit for that long. */
+    void awaitLostRequests() {
+        if (cluster.settings().smallLimits().ceilings().containsKey(LimitName.RPC_ADDRESS_REQUESTS)) {
+            cluster.runUntil(cluster.time().now() + LOST_REQUEST_MILLIS, () -> false);
         }
     }
 
@@ -57,7 +78,7 @@ final class Workloads {
 
     /** Call this after the check of the history, because these writes have no numbers in it. */
     Optional<String> checkWatchesOnHealedCluster() {
-        if (!options.watched() || !cluster.profile().canCheckExpiry()) {
+        if (!options.watched() || !cluster.profile().canCheckExpiry() || hasBursts()) {
             return Optional.empty();
         }
         watchers.stop();
@@ -65,9 +86,16 @@ final class Workloads {
         WatchedExpiryCheck check = new WatchedExpiryCheck(cluster, random.fork());
         check.start();
         cluster.runUntil(cluster.time().now() + WatchedExpiryCheck.DURATION_MILLIS, () -> false);
+        check.stop();
         return cluster.invariants()
                 .violation()
                 .or(check::violation)
                 .or(new QuietPrefixCheck(cluster, random.fork())::run);
+    }
+
+    /** Call this last. */
+    Optional<String> checkRest(NodeNemesis nemesis) {
+        watchers.stop();
+        return new AfterLoadCheck(cluster, burstRandom, bursts, nemesis).run(options.backedUp());
     }
 }

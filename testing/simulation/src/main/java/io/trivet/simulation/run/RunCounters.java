@@ -1,5 +1,9 @@
 package io.trivet.simulation.run;
 
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
 /** Counts the events of one or more runs, to show that the intended faults really occurred. */
 public final class RunCounters {
     public long runs;
@@ -44,6 +48,9 @@ public final class RunCounters {
     public long upgrades;
     public long misfits;
 
+    /** The number of runs in which each limit has refused work, by its label. */
+    public final Map<String, Long> runsAtLimit = new TreeMap<>();
+
     public void add(RunCounters other) {
         runs += other.runs;
         operations += other.operations;
@@ -86,6 +93,15 @@ public final class RunCounters {
         homeWrites += other.homeWrites;
         upgrades += other.upgrades;
         misfits += other.misfits;
+        other.runsAtLimit.forEach((label, count) -> runsAtLimit.merge(label, count, Long::sum));
+    }
+
+    /** Leaves out the limits of the HTTP layer, which the simulation lacks. */
+    public String describeLimits() {
+        return runsAtLimit.entrySet().stream()
+                .filter(limit -> !limit.getKey().startsWith("http-"))
+                .map(limit -> limit.getKey() + " " + limit.getValue())
+                .collect(Collectors.joining(", "));
     }
 
     @Override

@@ -25,6 +25,8 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.listing.LaneKeyListing;
 import io.trivet.core.listing.LaneQuery;
@@ -50,6 +52,7 @@ final class ScriptedWorker {
     private final int number;
     private final ScriptedDatabase rows;
     private final WatchFeed watchFeed;
+    private final LimitRegistry limits = LimitRegistry.unread();
     private LaneReplicas replica;
     private final Set<RowDamage> damageReports = new LinkedHashSet<>();
     private DiskLevel disks = DiskLevel.OK;
@@ -104,6 +107,10 @@ final class ScriptedWorker {
 
     LaneReplicas replica() {
         return replica;
+    }
+
+    Limit limit(LimitName name) {
+        return limits.named(name).findAny().orElseThrow();
     }
 
     WatchFeed watchFeed() {
@@ -278,6 +285,11 @@ final class ScriptedWorker {
         @Override
         public Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request) {
             return cluster.send(number, worker, request);
+        }
+
+        @Override
+        public LimitRegistry limits() {
+            return limits;
         }
 
         @Override

@@ -30,6 +30,9 @@ public abstract class TestedCluster {
     /** With these names, the first two keys have different partitions even if there are only two. */
     static final List<String> FOLDERS = List.of("k/@g/", "k/e/", "k/@g/", "k", "k/e/");
 
+    /** The history leaves out the keys of bursts. */
+    public static final Bytes BURST_PREFIX = Bytes.utf8("burst/");
+
     private final VirtualTime time;
     private final RunProfile profile;
     private final RunTrace trace;
@@ -52,9 +55,10 @@ public abstract class TestedCluster {
         this.counters = counters;
         this.digest = new RunDigest(time);
         this.transactions = withTransactions ? Optional.of(new TransactionHistory()) : Optional.empty();
-        transactions.ifPresent(all -> invariants.onChosenRow((key, row) -> SitePlan.isInternal(key)
-                ? Optional.empty()
-                : all.applied().onChosen(key, row).or(() -> versions.onChosen(key, row))));
+        transactions.ifPresent(all ->
+                invariants.onChosenRow((key, row) -> SitePlan.isInternal(key) || key.startsWith(BURST_PREFIX)
+                        ? Optional.empty()
+                        : all.applied().onChosen(key, row).or(() -> versions.onChosen(key, row))));
     }
 
     /** Returns the gateways that clients may use now. */

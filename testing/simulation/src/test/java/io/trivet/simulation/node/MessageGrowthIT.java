@@ -78,7 +78,7 @@ final class MessageGrowthIT {
         RunProfile.Network quick = new RunProfile.Network(0, 0, 0, 1);
         RunProfile profile = new RunProfile(any.kind(), shape, quick, any.faults(), any.load(), any.settings());
         do {
-            cluster = new NodeCluster(new VirtualTime(), random, profile, RunOptions.DEFAULT);
+            cluster = new NodeCluster(new VirtualTime(), random, profile, RunOptions.DEFAULT, SmallLimits.NONE);
         } while (cluster.settings().hasZones());
         cluster.bus().onMessage((address, body) -> {
             messages++;

@@ -21,7 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs scripted faults on three real workers, in virtual time. */
 final class NodeFaultsTest {
     private final SeededRandom random = new SeededRandom(1);
-    private final NodeCluster cluster = new NodeCluster(new VirtualTime(), random, threeWorkers(), RunOptions.DEFAULT);
+    private final NodeCluster cluster =
+            new NodeCluster(new VirtualTime(), random, threeWorkers(), RunOptions.DEFAULT, SmallLimits.NONE);
     private SimNode victim;
     private SimDatabase database;
 
