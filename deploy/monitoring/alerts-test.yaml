@@ -168,11 +168,13 @@ tests:
     interval: 1m
     input_series:
       - {series: 'trivet_http_requests_seconds_count{node="lasting"}', values: 0+1000x15}
-      - {series: 'trivet_http_refused_total{node="lasting"}', values: 0+20x15}
+      - {series: 'trivet_limit_refusals_total{limit="http-queue", node="lasting"}', values: 0+20x15}
       - {series: 'trivet_http_requests_seconds_count{node="burst"}', values: 0+1000x15}
-      - {series: 'trivet_http_refused_total{node="burst"}', values: 0x11 500x3}
+      - {series: 'trivet_limit_refusals_total{limit="http-queue", node="burst"}', values: 0x11 500x3}
       - {series: 'trivet_http_requests_seconds_count{node="few"}', values: 0+1000x15}
-      - {series: 'trivet_http_refused_total{node="few"}', values: 0+5x15}
+      - {series: 'trivet_limit_refusals_total{limit="http-queue", node="few"}', values: 0+5x15}
+      - {series: 'trivet_limit_refusals_total{limit="http-renewals", node="few"}', values: 0+500x15}
+      - {series: 'trivet_limit_refusals_total{limit="cached-keys", node="few"}', values: 0+500x15}
     promql_expr_test:
       - expr: *firing
         eval_time: 15m

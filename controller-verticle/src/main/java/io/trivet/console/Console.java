@@ -7,8 +7,6 @@ import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ApiRouter;
-import io.trivet.http.server.ProblemException;
-import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.Route;
 import io.trivet.server.GatewayLoop;
 import io.trivet.server.GatewayServer;
@@ -42,7 +40,7 @@ public final class Console {
     public Console(Vertx vertx, GatewayServer server, ConsoleSettings settings, Scheduler scheduler) {
         this.server = server;
         this.settings = settings;
-        this.updates = new LiveUpdates(server::runOnMainLoop);
+        this.updates = new LiveUpdates(server::runOnMainLoop, server.node().limits());
         this.scheduler = scheduler;
         this.cluster = server.mainLoop().backend().cluster();
         this.stateJson = new ClusterStateJson(cluster);
@@ -106,14 +104,10 @@ public final class Console {
     }
 
     private Future<ApiResponse> subscribe(ApiRequest request) {
-        if (updates.isFull()) {
-            throw new ProblemException(
-                    ProblemType.OVERLOADED, "Too many console pages are open. Close one and try again.");
-        }
-        server.runOnMainLoop(this::publishClusterState);
         boolean wantsProbes = settings.isDemonstration() || request.query().has("probe");
-        return Future.succeededFuture(
-                ApiResponse.stream("text/event-stream", updates.newStream(request.caller(), wantsProbes)));
+        ApiResponse.StreamedBody stream = updates.newStream(request.caller(), wantsProbes);
+        server.runOnMainLoop(this::publishClusterState);
+        return Future.succeededFuture(ApiResponse.stream("text/event-stream", stream));
     }
 
     private void recordTraffic(GatewayRequest operation) {

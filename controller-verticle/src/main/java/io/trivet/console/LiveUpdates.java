@@ -1,7 +1,11 @@
 package io.trivet.console;
 
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.Caller;
+import io.trivet.http.server.ProblemException;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerResponse;
@@ -26,8 +30,10 @@ final class LiveUpdates {
     private final Map<String, String> states = new LinkedHashMap<>();
     private final JsonArray traffic = new JsonArray();
     private final Executor mainLoop;
+    private final Limit pages;
 
-    LiveUpdates(Executor mainLoop) {
+    LiveUpdates(Executor mainLoop, LimitRegistry limits) {
+        this.pages = limits.open(LimitName.CONSOLE_PAGES, MAX_SUBSCRIBERS);
         this.mainLoop = mainLoop;
     }
 
@@ -35,12 +41,12 @@ final class LiveUpdates {
         return subscribers.isEmpty();
     }
 
-    boolean isFull() {
-        return subscribers.size() >= MAX_SUBSCRIBERS;
-    }
-
-    /** The stream starts with the current state of every topic. */
+    /** The stream starts with the current state of every topic. Throws if too many pages are open. */
     ApiResponse.StreamedBody newStream(Caller caller, boolean wantsProbes) {
+        if (!pages.hasRoom(1)) {
+            throw ProblemException.overloaded(
+                    pages.refuse().label(), "Too many console pages are open. Close one and try again.");
+        }
         return new Subscriber(caller, wantsProbes);
     }
 
@@ -103,12 +109,13 @@ final class LiveUpdates {
             response = started;
             response.exceptionHandler(broken -> close());
             subscribers.add(this);
+            pages.add(1);
             mainLoop.execute(() -> states.forEach(this::sendState));
         }
 
         @Override
         public void close() {
-            subscribers.remove(this);
+            pages.release(subscribers.remove(this) ? 1 : 0);
         }
 
         /** The page reconnects, and learns the reason from that response. */

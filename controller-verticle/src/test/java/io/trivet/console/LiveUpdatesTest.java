@@ -3,14 +3,19 @@ package io.trivet.console;
 import static io.trivet.fixture.Waits.await;
 import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.auth.Credentials;
 import io.trivet.auth.Identity;
 import io.trivet.auth.Privilege;
 import io.trivet.auth.User;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
+import io.trivet.fixture.LimitAssertions;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.Caller;
+import io.trivet.http.server.ProblemException;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -45,7 +50,8 @@ final class LiveUpdatesTest {
 
     private static final String LONG = "x".repeat(20_000);
 
-    private final LiveUpdates updates = new LiveUpdates(task -> this.loop.runOnContext(turn -> task.run()));
+    private final LimitRegistry limits = LimitRegistry.unread();
+    private final LiveUpdates updates = new LiveUpdates(task -> this.loop.runOnContext(turn -> task.run()), limits);
     private final List<Page> pages = new ArrayList<>();
     private Context loop;
     private HttpServer server;
@@ -60,15 +66,16 @@ final class LiveUpdatesTest {
     }
 
     private void subscribe(HttpServerResponse response) {
-        Identity anonymous = new Identity(User.ANONYMOUS, "none", Optional.empty());
-        ApiResponse.StreamedBody stream = updates.newStream(
-                new Caller(
-                        new Credentials.None(),
-                        anonymous,
-                        Privilege.MONITOR,
-                        new Caller.Origin(() -> true, caller -> Future.succeededFuture())),
-                false);
+        ApiResponse.StreamedBody stream = updates.newStream(caller(), false);
         stream.start(response.setChunked(true).closeHandler(closed -> stream.close()), () -> {});
+    }
+
+    private static Caller caller() {
+        return new Caller(
+                new Credentials.None(),
+                new Identity(User.ANONYMOUS, "none", Optional.empty()),
+                Privilege.MONITOR,
+                new Caller.Origin(() -> true, caller -> Future.succeededFuture()));
     }
 
     @AfterEach
@@ -90,10 +97,6 @@ final class LiveUpdatesTest {
             task.run();
             return Future.succeededFuture();
         });
-    }
-
-    private boolean isFull() {
-        return onLoop(() -> Future.succeededFuture(updates.isFull()));
     }
 
     private Page open() throws IOException {
@@ -160,11 +163,13 @@ final class LiveUpdatesTest {
     void limitsSubscribersAndFreesClosedStreams() throws Exception {
         runOnLoop(() -> updates.publishState("nodes", "one"));
         for (int i = 0; i < MAX_SUBSCRIBERS; i++) {
-            assertEquals(false, isFull());
             open().next("nodes");
         }
-        assertEquals(true, isFull());
-        pages.get(0).socket().close();
-        awaitThat(() -> !isFull());
+        ProblemException refusal = assertThrows(ProblemException.class, () -> updates.newStream(caller(), false));
+        assertEquals("console-pages", refusal.toJson().getString("limit"));
+
+        stop();
+        awaitThat(() -> limits.named(LimitName.CONSOLE_PAGES).allMatch(open -> open.used() == 0));
+        LimitAssertions.assertReachedAndLeft(limits, LimitName.CONSOLE_PAGES);
     }
 }

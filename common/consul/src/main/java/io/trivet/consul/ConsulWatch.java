@@ -10,6 +10,7 @@ import io.trivet.http.server.Caller;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.service.QueryWatch;
+import io.trivet.http.service.RereadLoop;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.Set;
@@ -51,10 +52,11 @@ final class ConsulWatch extends QueryWatch<Long> {
     }
 
     private WatchHub.Subscription watchPrefix(Bytes prefix, Predicate<Change> matters) {
+        // The waiting queries would retry an overload until their time is up.
         return watch(new WatchFilter(prefix, false, false), matters)
                 .orElseThrow(() -> new ProblemException(
                         ProblemType.UNAVAILABLE,
-                        "This node is stopping, or your user holds its share of MAX_WATCHERS. Use another node."));
+                        RereadLoop.cannotWatch(services.watches()).getMessage()));
     }
 
     @Override

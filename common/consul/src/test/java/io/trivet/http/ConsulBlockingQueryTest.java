@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.auth.SampleUsers;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.watch.WatchFilter;
 import io.trivet.fixture.Waits;
 import io.trivet.http.backend.HttpApiSettings;
@@ -51,7 +52,7 @@ final class ConsulBlockingQueryTest extends ConsulFixture {
     @Test
     void aNativeWriteWakesAQuery() {
         RawHttpClient waiting = block("kv/p/?keys", 1);
-        assertEquals(0, server.metric("http.requests.active"));
+        assertEquals(0, server.running());
         server.put("/v1/kv/p/k", "v", OPERATOR);
         answer(waiting).hasBody("[\"p/k\"]");
     }
@@ -175,7 +176,8 @@ final class ConsulBlockingQueryTest extends ConsulFixture {
                 read -> read.key().equals(Bytes.utf8("slow")),
                 whileTheQueueIsBusy);
         answer(second).hasBody("v");
-        assertEquals(0, server.metric("http.refused"));
+        assertEquals(
+                0, Stream.of(LimitName.values()).mapToLong(server::refusals).sum());
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.trivet.consul.ConsulApi;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.fixture.Waits;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.secure.Https;
@@ -48,8 +49,8 @@ abstract class ConsulFixture {
 
     @BeforeEach
     void start() {
-        auditor =
-                new HttpAuditor(new AuditLog(new AuditSettings(directory.resolve("audit"), 1 << 20, 2), "w1", () -> 0));
+        auditor = new HttpAuditor(new AuditLog(
+                new AuditSettings(directory.resolve("audit"), 1 << 20, 2), "w1", () -> 0, LimitRegistry.unread()));
         auditor.log().start();
         startServer(TestSettings.API);
     }

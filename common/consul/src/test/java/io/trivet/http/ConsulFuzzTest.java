@@ -10,6 +10,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.limit.LimitName;
 import io.trivet.fixture.Waits;
 import io.trivet.http.ConsulFuzzRequests.Request;
 import java.util.HashMap;
@@ -55,8 +56,7 @@ class ConsulFuzzTest extends ConsulFixture {
         }
         System.out.println("Statuses: " + statuses);
         assertTrue(statuses.keySet().containsAll(List.of(200, 400, 403, 404, 405, 409, 413, 500, 501)), "too tame");
-        Waits.awaitThat(
-                () -> server.metric("http.requests.active") == 0 && server.metric("http.content.active.bytes") == 0);
+        Waits.awaitThat(() -> server.running() == 0 && server.used(LimitName.HTTP_REQUEST_MEMORY) == 0);
         assertEquals(
                 List.of(),
                 log.list.stream()

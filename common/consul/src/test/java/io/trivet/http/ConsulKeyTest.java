@@ -67,7 +67,7 @@ final class ConsulKeyTest extends ConsulFixture {
     void writersOfOneKeyNeitherRepeatTheirAttemptsNorBypassTheQueue() {
         AtomicLong fewestActive = new AtomicLong(Long.MAX_VALUE);
         server.workers.gate = operation -> {
-            fewestActive.accumulateAndGet(server.metric("http.requests.active"), Math::min);
+            fewestActive.accumulateAndGet(server.running(), Math::min);
             return server.vertx.timer(1);
         };
         List<RawHttpClient> writers = IntStream.range(0, 100)

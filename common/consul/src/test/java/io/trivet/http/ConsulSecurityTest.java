@@ -13,6 +13,7 @@ import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.watch.WatchFilter;
 import io.trivet.core.watch.WatchListener;
 import io.trivet.fixture.Waits;
@@ -181,7 +182,11 @@ final class ConsulSecurityTest extends ConsulFixture {
     void withCertificatesThePortServesOnlyTls() {
         Path files = CertificateAuthority.create().node("w1").writeTo(directory.resolve("tls"));
         Https https = new Https(
-                new HttpsSettings(files, HttpsSettings.ClientCertificates.OFF), 1 << 20, Duration.ofMinutes(1), 1);
+                new HttpsSettings(files, HttpsSettings.ClientCertificates.OFF),
+                1 << 20,
+                Duration.ofMinutes(1),
+                LimitRegistry.unread(),
+                1);
         port = listen(Optional.of(https));
         try (RawHttpClient plain = send("PUT", "kv/k", "v");
                 RawHttpClient secure = new RawHttpClient(

@@ -72,7 +72,7 @@ public final class HttpApi {
         ClusterCalls calls = new ClusterCalls(checked, queues, shared.requestMemory, scheduler);
         this.dispatcher = shared.newDispatcher(vertx, queues.requests(), backend);
         this.routes = new ApiRouter(dispatcher, Dialect.NATIVE);
-        KeyValueService keys = new KeyValueService(checked, calls, settings);
+        KeyValueService keys = new KeyValueService(checked, calls, settings, shared.memory.limits());
         this.services =
                 new Services(keys, checked, watchService, shared.requestMemory, new JsonParserThread(vertx), scheduler);
         new ApiRoutes(routes, services, shared).addAll(shared.openApi);

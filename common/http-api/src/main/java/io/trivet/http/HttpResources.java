@@ -59,7 +59,7 @@ public final class HttpResources {
     final byte[] openApi = readOpenApi();
     final RebalanceEstimator rebalance = new RebalanceEstimator(System::nanoTime);
 
-    final BackupEndpoints.NodeState backups = new BackupEndpoints.NodeState();
+    final BackupEndpoints.NodeState backups;
     final LongAdder lockWaiters = new LongAdder();
     final TransactionMetrics transactions = new TransactionMetrics();
     private final MemoryBudget clients;
@@ -95,7 +95,9 @@ public final class HttpResources {
                 authenticator::hasSeveralUsers);
         this.requestMemory =
                 new RequestMemory(clients.part(LimitName.HTTP_REQUEST_MEMORY, bodyBytes), connections.budget());
-        this.watchers = new FairShare(maxWatchers, authenticator::hasSeveralUsers);
+        this.watchers = new FairShare(
+                memory.limits().open(LimitName.HTTP_WATCHERS, maxWatchers), authenticator::hasSeveralUsers);
+        this.backups = new BackupEndpoints.NodeState(memory.limits());
     }
 
     public FairShares shares() {
@@ -112,25 +114,11 @@ public final class HttpResources {
                 "http.requests.limit",
                 "Current limit on concurrent requests for keys",
                 sum(requestQueues, RequestQueue::limit));
-        telemetry.gauge("http.requests.active", "Requests for keys in progress", sum(queues, RequestQueue::running));
         telemetry.gauge(
                 "http.requests.waiting",
                 "Requests for keys that wait for their turn",
                 sum(queues, RequestQueue::waiting));
-        telemetry.gauge(
-                "http.content.active.bytes", "Bytes of the bodies that this node is working on", requestMemory::bytes);
-        telemetry.gauge("http.connections", "Open HTTP connections", connections::open);
-        telemetry.gauge(
-                "http.connections.held.bytes",
-                "Bytes of unfinished requests and unread responses",
-                connections.budget()::used);
-        telemetry.counter(
-                "http.connections.evicted",
-                "Connections that were closed because memory was short",
-                connections.budget()::closed);
-        telemetry.counter("http.refused", "Requests rejected because this node was overloaded", requestMemory::refused);
         telemetry.counter("http.fast", "Plain requests for keys that took the fast path", this::fastRequests);
-        telemetry.gauge("watchers", "Open watch streams and long polls", watchers::used);
         telemetry.gauge("lock.waiters", "Requests that wait for a lock", lockWaiters::sum);
         backups.registerMetrics(telemetry);
         transactions.register(telemetry);
@@ -145,27 +133,28 @@ public final class HttpResources {
     }
 
     ClusterCalls.Queues newQueues(Scheduler scheduler) {
-        RequestQueue requests = newQueue(scheduler, 1);
+        RequestQueue requests = newQueue(scheduler, LimitName.HTTP_REQUESTS, 1);
         requestQueues.add(requests);
         return new ClusterCalls.Queues(
                 requests,
-                newQueue(scheduler, HEAVY_QUEUE_DIVISOR),
-                newQueue(scheduler, HEAVY_QUEUE_DIVISOR),
-                newQueue(scheduler, HEAVY_QUEUE_DIVISOR));
+                newQueue(scheduler, LimitName.HTTP_BULK_REQUESTS, HEAVY_QUEUE_DIVISOR),
+                newQueue(scheduler, LimitName.HTTP_TRANSFERS, HEAVY_QUEUE_DIVISOR),
+                newQueue(scheduler, LimitName.HTTP_SNAPSHOTS, HEAVY_QUEUE_DIVISOR));
     }
 
-    private RequestQueue newQueue(Scheduler scheduler, int divisor) {
+    private RequestQueue newQueue(Scheduler scheduler, LimitName name, int divisor) {
         // A full queue must leave connections for refusals, which cost far less than new connections.
         int maxWaiting = settings.capacity().connections() * 3 / 4;
         RequestQueue queue = new RequestQueue(
                 scheduler,
+                memory.limits(),
+                name,
                 new RequestQueue.Size(
                         Math.max(1, settings.capacity().requests() / divisor / loops),
                         Math.min(MAX_RUNNING_BYTES, memory.limit() / RUNNING_BYTES_DIVISOR) / loops,
                         maxWaiting / divisor / loops,
                         clients.limit() / QUEUE_DIVISOR / divisor / loops),
-                authenticator::hasSeveralUsers,
-                requestMemory::overloaded);
+                authenticator::hasSeveralUsers);
         queues.add(queue);
         return queue;
     }

@@ -2586,6 +2586,7 @@ components:
         home: { type: string, description: The site that may write the key }
         home_urls: { type: array, items: { type: string } }
         quota: { type: string, description: The prefix whose quota is full }
+        limit: { type: string, description: The name of the limit that has refused the request }
         outcome:
           enum: [not-done, unknown]
           description: In 5xx responses, whether the request may have taken effect

@@ -13,6 +13,7 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.KeyState.Content.Value;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.sharing.SiteId;
 import io.trivet.core.sharing.TestVersions;
 import io.trivet.core.sharing.Version;
@@ -136,7 +137,7 @@ final class BackupEndpointsTest {
             SERVER.get("/v1/backup").is(503);
         }
         Waits.awaitThat(() -> ended.get() == 2);
-        assertEquals(0, SERVER.metric("backups.running"));
+        assertEquals(0, SERVER.used(LimitName.HTTP_BACKUPS));
     }
 
     @Test

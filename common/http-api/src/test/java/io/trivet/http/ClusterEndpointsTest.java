@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.api.ClusterVerdict;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.json.JsonArray;
@@ -227,6 +228,6 @@ class ClusterEndpointsTest {
     @Test
     void countsOpenConnections() {
         SERVER.get("/health/live").is(200);
-        awaitThat(() -> SERVER.backend.metrics.get("http.connections").getAsLong() == 1);
+        awaitThat(() -> SERVER.used(LimitName.HTTP_CONNECTIONS) == 1);
     }
 }

@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.OperationId;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.routing.UnavailableException;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.http.InMemoryWorkers.Behavior;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -105,6 +109,35 @@ class FailedRequestTest {
         SERVER.put("/v1/kv/a?timeout=30s", "1").problem(503, "unavailable").has("retry-after", "1");
         SERVER.get("/v1/kv/a?timeout=30s").problem(503, "unavailable").has("retry-after", "1");
         SERVER.cluster.map = Optional.of(FakeAdminCluster.MAP);
+    }
+
+    @Test
+    void namesTheLimitThatHasRefusedAWorkersPartOfARequest() {
+        SERVER.workers.behavior = InMemoryWorkers.Behavior.OVERLOADED;
+        String body = """
+                {"operations": [{"op": "delete", "key": "a"}, {"op": "delete", "key": "b"}]}""";
+        JsonObject transaction = SERVER.call("POST", "/v1/txn?timeout=200ms", body)
+                .problem(503, "overloaded")
+                .json();
+        JsonObject item = SERVER.call("POST", "/v1/batch?timeout=200ms", body)
+                .json()
+                .getJsonArray("results")
+                .getJsonObject(0);
+
+        assertEquals("leader-operations", transaction.getString("limit"));
+        assertEquals("leader-operations", item.getJsonObject("problem").getString("limit"));
+    }
+
+    @Test
+    void namesTheLimitThatHasRefusedAList() {
+        SERVER.backend.gate = () -> Future.failedFuture(new UnavailableException(LimitName.RPC_REQUESTS.reached()));
+        try {
+            assertEquals(
+                    "rpc-requests",
+                    SERVER.get("/v1/kv").problem(503, "overloaded").json().getString("limit"));
+        } finally {
+            SERVER.backend.gate = Future::succeededFuture;
+        }
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.trivet.auth.Authenticator;
 import io.trivet.auth.SampleUsers;
 import io.trivet.auth.User;
 import io.trivet.auth.UserDirectory;
+import io.trivet.core.limit.LimitName;
 import io.trivet.http.backend.HttpApiSettings.Capacity;
 import io.trivet.http.backend.WatchSettings;
 import java.util.ArrayList;
@@ -61,13 +62,13 @@ final class FairSharesTest {
             server.put("/v1/kv/own-" + i, "", as(OPERATOR)).is(201);
             start(CLIENT, target.formatted(i), "If-None-Match: *");
         }
-        awaitThat(() -> server.metric("watchers") == WATCHERS - 1);
+        awaitThat(() -> server.used(LimitName.HTTP_WATCHERS) == WATCHERS - 1);
 
         start(CLIENT, WATCH).read().problem(503, "overloaded");
         assertEquals(Optional.of(200), watch(OPERATOR));
 
         open.forEach(RawHttpClient::close);
-        awaitThat(() -> server.metric("watchers") == 0);
+        awaitThat(() -> server.used(LimitName.HTTP_WATCHERS) == 0);
     }
 
     @Test
@@ -100,7 +101,7 @@ final class FairSharesTest {
         start(OPERATOR, "/v1/whoami").read().is(200);
 
         open.subList(0, 2).forEach(RawHttpClient::close);
-        awaitThat(() -> server.metric("http.connections") == CONNECTIONS * 8 / 9);
+        awaitThat(() -> server.used(LimitName.HTTP_CONNECTIONS) == CONNECTIONS * 8 / 9);
         start(CLIENT, "/v1/whoami").read().is(200);
     }
 }

@@ -189,7 +189,7 @@ class FastPathTest {
     void aClientThatLeavesReleasesItsSlotAndMemory() {
         startSlowRequest("").send("x".repeat(10_000)).close();
 
-        awaitThat(() -> server.metric("http.requests.active") == 0 && server.memory.used() == 0);
+        awaitThat(() -> server.running() == 0 && server.memory.used() == 0);
     }
 
     private RawHttpClient startSlowRequest(String prefix) {

@@ -11,6 +11,7 @@ import io.trivet.auth.TokenVerifier;
 import io.trivet.auth.UserDirectory;
 import io.trivet.auth.UsersJson;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.http.server.HttpAuditor;
 import io.trivet.oidc.OidcVerifier;
 import io.trivet.oidc.TestOidcProvider;
@@ -46,7 +47,8 @@ final class HttpAuditTest {
     @BeforeEach
     void start(@TempDir Path directory) {
         file = directory.resolve("audit.log");
-        auditor = new HttpAuditor(new AuditLog(new AuditSettings(file, 1 << 20, 2), "w1", () -> 0));
+        auditor = new HttpAuditor(
+                new AuditLog(new AuditSettings(file, 1 << 20, 2), "w1", () -> 0, LimitRegistry.unread()));
         auditor.log().start();
         TokenVerifier verifier = (token, known) -> oidc.verify(token, known);
         Authenticator authenticator =
@@ -183,7 +185,8 @@ final class HttpAuditTest {
         server.run(() -> oidc = new OidcVerifier(
                 server.vertx,
                 VertxScheduler.forCurrentEventLoop(server.vertx),
-                TestOidcProvider.read(provider.settings())));
+                TestOidcProvider.read(provider.settings()),
+                server.memory.limits()));
         return provider;
     }
 

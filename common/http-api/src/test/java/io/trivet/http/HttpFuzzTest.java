@@ -4,6 +4,7 @@ import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.limit.LimitName;
 import io.trivet.http.backend.HttpApiSettings.Timeouts;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -42,8 +43,8 @@ class HttpFuzzTest {
             }
             assertTrue(statuses.keySet().stream().allMatch(status -> status < 500), () -> "" + new TreeMap<>(statuses));
             assertTrue(statuses.size() > 11, () -> "too tame: " + new TreeMap<>(statuses));
-            awaitThat(() -> server.metric("http.requests.active") == 0);
-            assertEquals(0, server.metric("http.content.active.bytes"));
+            awaitThat(() -> server.running() == 0);
+            assertEquals(0, server.used(LimitName.HTTP_REQUEST_MEMORY));
             server.put("/v1/kv/after", "all is well").is(201);
             server.get("/v1/kv/after").is(200).hasBody("all is well");
         }

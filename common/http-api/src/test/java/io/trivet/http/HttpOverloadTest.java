@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.limit.LimitName;
 import io.trivet.http.InMemoryWorkers.Behavior;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.HttpApiSettings.Capacity;
@@ -40,22 +41,21 @@ class HttpOverloadTest {
     }
 
     private static void awaitIdle() {
-        awaitThat(() -> SERVER.metric("http.requests.active") == 0
-                && SERVER.memory.used() == 0
-                && SERVER.metric("http.connections") == 1);
+        awaitThat(() ->
+                SERVER.running() == 0 && SERVER.memory.used() == 0 && SERVER.used(LimitName.HTTP_CONNECTIONS) == 1);
         SERVER.run(() -> {});
     }
 
     @Test
     void requestsAboveTheLimitWaitUntilTheirTimeIsNearlyUp() {
         SERVER.put("/v1/kv/lease", "1").is(201);
-        long refusedBefore = SERVER.metric("http.refused");
+        long refusedBefore = SERVER.refusals(LimitName.HTTP_REQUESTS);
         SERVER.workers.silentAbout = Optional.of(Bytes.utf8("slow"));
         List<RawHttpClient> clients = new ArrayList<>();
         for (int i = 0; i < MAX_REQUESTS; i++) {
             clients.add(SERVER.connect().send(HttpTestServer.request("GET", "/v1/kv/slow?timeout=30s", new byte[0])));
         }
-        awaitThat(() -> SERVER.metric("http.requests.active") == MAX_REQUESTS);
+        awaitThat(() -> SERVER.running() == MAX_REQUESTS);
         RawHttpClient patient =
                 SERVER.connect().send(HttpTestServer.request("PUT", "/v1/kv/a?timeout=30s", new byte[1]));
         awaitThat(() -> SERVER.metric("http.requests.waiting") == 1);
@@ -77,7 +77,7 @@ class HttpOverloadTest {
         clients.forEach(RawHttpClient::close);
         awaitIdle();
         SERVER.get("/v1/kv/b").is(404);
-        assertEquals(refusedBefore + 5, SERVER.metric("http.refused"));
+        assertEquals(refusedBefore + 5, SERVER.refusals(LimitName.HTTP_REQUESTS));
     }
 
     private static void requireThatOnlyBatchesOfRenewalsPass() {
@@ -137,7 +137,7 @@ class HttpOverloadTest {
         try (RawHttpClient slow = SERVER.connect();
                 RawHttpClient other = SERVER.connect()) {
             slow.send("PUT /v1/kv/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 99999\r\n\r\n" + "x".repeat(99_998));
-            awaitThat(() -> SERVER.metric("http.connections.held.bytes") > 90_000);
+            awaitThat(() -> SERVER.used(LimitName.HTTP_CONNECTION_MEMORY) > 90_000);
             other.send("PUT /v1/kv/b HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\n"
                             + "Content-Length: 95000\r\n\r\n")
                     .read()

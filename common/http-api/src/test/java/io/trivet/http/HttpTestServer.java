@@ -6,12 +6,15 @@ import io.netty.channel.ChannelOption;
 import io.trivet.auth.Authenticator;
 import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.backup.BackupTransport;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewaySettings;
 import io.trivet.core.transaction.TransactionDriver;
 import io.trivet.core.watch.WatchHub;
 import io.trivet.http.backend.Backend;
+import io.trivet.http.backend.FairShares;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.backend.ReadinessMonitor;
 import io.trivet.http.backend.WatchService;
@@ -41,8 +44,9 @@ final class HttpTestServer implements AutoCloseable {
     final InMemoryWatchFeedClient leaders = new InMemoryWatchFeedClient();
     final FakeBackend backend = new FakeBackend(workers);
     final Vertx vertx = Vertx.vertx();
-    final MemoryBudget memory = new MemoryBudget(LimitRegistry.unread(), 48 << 20);
+    final MemoryBudget memory;
     final HttpServer http;
+    volatile FairShares shares;
 
     /** The gateway's wall clock is this far ahead of the workers' clock. */
     volatile long gatewayAheadMillis;
@@ -92,6 +96,17 @@ final class HttpTestServer implements AutoCloseable {
             Authenticator authenticator,
             Optional<Https> https,
             Optional<HttpAuditor> auditor) {
+        this(settings, watch, authenticator, https, auditor, LimitRegistry.unread());
+    }
+
+    HttpTestServer(
+            HttpApiSettings settings,
+            WatchSettings watch,
+            Authenticator authenticator,
+            Optional<Https> https,
+            Optional<HttpAuditor> auditor,
+            LimitRegistry limits) {
+        this.memory = new MemoryBudget(limits, 48 << 20);
         this.authenticator = authenticator;
         this.auditor = auditor;
         this.https = https;
@@ -132,11 +147,12 @@ final class HttpTestServer implements AutoCloseable {
         context.complete(vertx.getOrCreateContext());
         HttpResources shared = new HttpResources(settings, watch.maxWatchers(), authenticator, auditor, memory, 1);
         shared.start(vertx, cluster, backend);
+        shares = shared.shares();
         api = new HttpApi(
                 vertx,
                 VertxScheduler.forCurrentEventLoop(vertx, clock),
                 all,
-                new WatchService(hub, shared.shares().watchers(), readiness, watch.backlogBytes()),
+                new WatchService(hub, shares.watchers(), readiness, watch.backlogBytes()),
                 shared);
         return api.createServer(https)
                 .connectionHandler(connection -> {
@@ -153,6 +169,22 @@ final class HttpTestServer implements AutoCloseable {
 
     long metric(String name) {
         return backend.metrics.get(name).getAsLong();
+    }
+
+    long used(LimitName name) {
+        return memory.limits().named(name).mapToLong(Limit::used).sum();
+    }
+
+    /** Counts the requests that run in any of the queues. */
+    long running() {
+        return used(LimitName.HTTP_REQUESTS)
+                + used(LimitName.HTTP_BULK_REQUESTS)
+                + used(LimitName.HTTP_TRANSFERS)
+                + used(LimitName.HTTP_SNAPSHOTS);
+    }
+
+    long refusals(LimitName name) {
+        return memory.limits().refusals(name);
     }
 
     WatchHub hub() {

@@ -6,6 +6,7 @@ import io.trivet.auth.Authenticator;
 import io.trivet.certs.CertificateAuthority;
 import io.trivet.certs.CertificateProfile;
 import io.trivet.certs.IssuedCertificate;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.secure.Https;
 import io.trivet.settings.HttpsSettings;
@@ -43,6 +44,7 @@ abstract class HttpsFixture {
     ClientCertificates clientCertificates = ClientCertificates.OFF;
     Duration handshakeTimeout = Duration.ofMinutes(1);
     long handshakeBytes = 16 << 20;
+    final LimitRegistry limits = LimitRegistry.unread();
     Authenticator authenticator = new Authenticator(Optional.empty(), Optional.empty(), Optional.empty(), () -> 0);
 
     Https load(IssuedCertificate certificate, String name) {
@@ -50,6 +52,7 @@ abstract class HttpsFixture {
                 new HttpsSettings(certificate.writeTo(directory.resolve(name)), clientCertificates),
                 handshakeBytes,
                 handshakeTimeout,
+                limits,
                 1);
     }
 

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.trivet.core.limit.LimitName;
+import io.trivet.fixture.LimitAssertions;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.settings.HttpsSettings.ClientCertificates;
 import java.io.IOException;
@@ -101,6 +103,8 @@ class HttpsLimitsIT extends HttpsFixture {
             }
         });
         stalled.forEach(RawHttpClient::close);
+        awaitThat(() -> limits.named(LimitName.CLIENT_HANDSHAKES).allMatch(bytes -> bytes.used() == 0));
+        LimitAssertions.assertReachedAndLeft(limits, LimitName.CLIENT_HANDSHAKES);
     }
 
     @WithBothEngines

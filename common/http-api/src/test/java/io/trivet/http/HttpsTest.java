@@ -169,10 +169,11 @@ class HttpsTest extends HttpsFixture {
         Path files = directory.resolve("server");
         Files.delete(files.resolve("ca.crt"));
 
-        assertTrue(isServed(new Https(new HttpsSettings(files, ClientCertificates.OFF), 1, handshakeTimeout, 1)));
+        assertTrue(
+                isServed(new Https(new HttpsSettings(files, ClientCertificates.OFF), 1, handshakeTimeout, limits, 1)));
         assertThrows(
                 InvalidSettingsException.class,
-                () -> new Https(new HttpsSettings(files, ClientCertificates.OPTIONAL), 1, handshakeTimeout, 1));
+                () -> new Https(new HttpsSettings(files, ClientCertificates.OPTIONAL), 1, handshakeTimeout, limits, 1));
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.TransactionStep;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.routing.WorkerClient;
 import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
@@ -103,7 +104,7 @@ final class InMemoryWorkers implements WorkerClient {
                 yield Promise.<OperationResponse>promise().future();
             }
             case OVERLOADED ->
-                Future.succeededFuture(new OperationResponse(Rejected.because(OperationOutcome.Reason.OVERLOADED), 0));
+                Future.succeededFuture(new OperationResponse(Rejected.overloaded(LimitName.LEADER_OPERATIONS), 0));
             case UNREACHABLE -> Future.failedFuture(new WorkerClient.NeverSentException("the workers are unreachable"));
         };
     }

@@ -6,13 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.lock.LockCodec;
 import io.trivet.core.lock.LockState;
+import io.trivet.fixture.LimitAssertions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +84,19 @@ class LockEndpointsTest {
         SERVER.gatewayAheadMillis = -3_600_000;
         long number = fencingNumber(SERVER.post(LOCK + "?lease=1s").is(200).json());
         SERVER.get(LOCK + "?wait=15s", "If-None-Match: \"1-" + number + "\"").is(200);
+    }
+
+    @Test
+    void aFullLockNamesItsLimit() {
+        String acquire = LONG + "&permits=1000&owner=" + "x".repeat(500);
+        RawHttpResponse refusal = Stream.generate(() -> SERVER.post(acquire))
+                .limit(1_000)
+                .filter(response -> response.status() != 200)
+                .findFirst()
+                .orElseThrow();
+
+        assertEquals("lock-size", refusal.problem(503, "overloaded").json().getString("limit"));
+        LimitAssertions.assertReachedAndLeft(SERVER.memory.limits(), LimitName.LOCK_SIZE);
     }
 
     @Test

@@ -102,7 +102,7 @@ class RequestTracingTest {
         try (RawHttpClient first = server.connect();
                 RawHttpClient second = server.connect()) {
             first.send(HttpTestServer.request("GET", "/v1/kv/a?timeout=30s", new byte[0]));
-            Waits.within(LIMIT).until(() -> server.metric("http.requests.active") == 1);
+            Waits.within(LIMIT).until(() -> server.running() == 1);
             second.send(HttpTestServer.request("GET", "/kv/b?timeout=30s", new byte[0]));
             Waits.within(LIMIT).until(() -> server.metric("http.requests.waiting") == 1);
             server.run(open::complete);

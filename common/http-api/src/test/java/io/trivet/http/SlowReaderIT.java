@@ -4,6 +4,7 @@ import static io.trivet.fixture.Waits.awaitThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.limit.LimitName;
 import io.trivet.http.backend.HttpApiSettings;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -31,7 +32,7 @@ class SlowReaderIT {
             List<RawHttpClient> slow = IntStream.range(0, 12)
                     .mapToObj(i -> askWithoutReading(server))
                     .toList();
-            awaitThat(() -> server.metric("http.refused") > 0);
+            awaitThat(() -> server.refusals(LimitName.HTTP_LARGE_BODIES) > 0);
             assertTrue(server.memory.used() <= 24 * MIB);
             server.put("/v1/kv/small", "1").is(201);
             slow.forEach(RawHttpClient::close);
@@ -45,7 +46,7 @@ class SlowReaderIT {
                 start(TestSettings.with(new HttpApiSettings.Timeouts(5_000, 2_000, 200, 60_000)))) {
             server.put("/v1/kv/large", VALUE).is(201);
             try (RawHttpClient slow = askWithoutReading(server)) {
-                awaitThat(() -> server.metric("http.connections.held.bytes") > 5 * MIB);
+                awaitThat(() -> server.used(LimitName.HTTP_CONNECTION_MEMORY) > 5 * MIB);
                 awaitThat(() -> server.memory.used() == 0);
                 assertThrows(Throwable.class, () -> slow.read().json());
             }

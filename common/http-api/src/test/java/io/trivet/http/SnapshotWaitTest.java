@@ -10,6 +10,7 @@ import io.trivet.auth.Authenticator;
 import io.trivet.auth.SampleUsers;
 import io.trivet.auth.UserDirectory;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.watch.PrefixSet;
 import io.trivet.core.watch.WatchFilter;
 import io.trivet.http.backend.HttpApiSettings.Capacity;
@@ -273,7 +274,7 @@ class SnapshotWaitTest {
             server.put(KEY + i, "\1".repeat(8 << 10), OPERATOR).is(201);
         }
         block(FOLDER, OPERATOR);
-        awaitThat(() -> server.metric("http.content.active.bytes") == 0);
+        awaitThat(() -> server.used(LimitName.HTTP_REQUEST_MEMORY) == 0);
     }
 
     @Test

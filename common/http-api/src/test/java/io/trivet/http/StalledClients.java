@@ -2,6 +2,7 @@ package io.trivet.http;
 
 import static io.trivet.fixture.Waits.awaitThat;
 
+import io.trivet.core.limit.LimitName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -25,11 +26,11 @@ final class StalledClients implements AutoCloseable {
     StalledClients(HttpTestServer server, int count) {
         this.server = server;
         server.sendBufferBytes = OptionalInt.of(SOCKET_BUFFER_BYTES);
-        long before = server.metric("http.connections");
+        long before = server.used(LimitName.HTTP_CONNECTIONS);
         while (sockets.size() < count) {
             sockets.add(connect());
             if (sockets.size() % CONNECTIONS_AT_ONCE == 0 || sockets.size() == count) {
-                awaitThat(() -> server.metric("http.connections") >= before + sockets.size());
+                awaitThat(() -> server.used(LimitName.HTTP_CONNECTIONS) >= before + sockets.size());
             }
         }
         server.sendBufferBytes = OptionalInt.empty();

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.auth.Authenticator;
 import io.trivet.auth.SampleUsers;
 import io.trivet.auth.UserDirectory;
+import io.trivet.core.limit.LimitName;
 import io.trivet.http.backend.HttpApiSettings;
 import io.trivet.http.server.Route;
 import java.lang.management.BufferPoolMXBean;
@@ -50,7 +51,7 @@ final class StalledClientsIT {
         SERVER.cluster.leaving = false;
         SERVER.reset();
         SERVER.put("/v1/kv/a", BODY, as(OPERATOR)).is(201);
-        awaitThat(() -> SERVER.metric("http.connections") == 1);
+        awaitThat(() -> SERVER.used(LimitName.HTTP_CONNECTIONS) == 1);
     }
 
     @AfterEach
@@ -106,7 +107,7 @@ final class StalledClientsIT {
     void memoryStaysBoundedAndANewcomerIsServed(byte[] attack) {
         try (StalledClients stalled = new StalledClients(SERVER, CLIENTS)) {
             stalled.send(attack);
-            awaitThat(() -> SERVER.metric("http.requests.active") + SERVER.metric("http.requests.waiting") == 0);
+            awaitThat(() -> SERVER.running() + SERVER.metric("http.requests.waiting") == 0);
 
             long growth = memoryInUse() - MEMORY_AT_START;
             assertTrue(growth < MAX_GROWTH, growth / MIB + " MiB");
@@ -125,7 +126,7 @@ final class StalledClientsIT {
     void strangersMakeRoomForALargeValueAndGoBeforeAnOlderUser() {
         byte[] upload = HttpTestServer.request("PUT", "/v1/kv/slow", new byte[MIB], as(OPERATOR));
         try (RawHttpClient user = SERVER.connect().send(Arrays.copyOf(upload, upload.length - 1))) {
-            awaitThat(() -> SERVER.metric("http.connections.held.bytes") > MIB / 2);
+            awaitThat(() -> SERVER.used(LimitName.HTTP_CONNECTION_MEMORY) > MIB / 2);
             try (StalledClients strangers = new StalledClients(SERVER, 400)) {
                 strangers.send(HttpTestServer.request("GET", "/openapi.yaml", new byte[0]));
 
@@ -140,7 +141,7 @@ final class StalledClientsIT {
         byte[] upload = HttpTestServer.request("POST", "/v1/batch", new byte[MIB], as(SampleUsers.READER));
         try (StalledClients uploads = new StalledClients(SERVER, 190)) {
             uploads.send(Arrays.copyOf(upload, 10_000));
-            awaitThat(() -> SERVER.metric("http.connections.held.bytes") > 10 * MIB);
+            awaitThat(() -> SERVER.used(LimitName.HTTP_CONNECTION_MEMORY) > 10 * MIB);
 
             putAsNewcomer("x".repeat(MIB)).is(201);
         }
@@ -149,11 +150,11 @@ final class StalledClientsIT {
     @Test
     void theUnreadResponsesOfOneUserLeaveRoomForOthers() {
         SERVER.put("/v1/kv/own-large", "x".repeat(MIB), as(OPERATOR)).is(201);
-        long refused = SERVER.metric("http.refused");
+        long refused = SERVER.refusals(LimitName.HTTP_LARGE_BODIES);
         try (StalledClients readers = new StalledClients(SERVER, 40)) {
             readers.send(
                     HttpTestServer.request("GET", "/v1/kv/own-large?timeout=1s", new byte[0], as(SampleUsers.READER)));
-            awaitThat(() -> SERVER.metric("http.refused") > refused);
+            awaitThat(() -> SERVER.refusals(LimitName.HTTP_LARGE_BODIES) > refused);
 
             SERVER.get("/v1/kv/own-large", as(OPERATOR)).is(200);
             putAsNewcomer("x".repeat(MIB)).is(201);
@@ -165,7 +166,7 @@ final class StalledClientsIT {
         SERVER.put("/v1/kv/large", "x".repeat(MIB), as(OPERATOR)).is(201);
         try (StalledClients readers = new StalledClients(SERVER, 25)) {
             readers.send(HttpTestServer.request("GET", "/v1/kv/large", new byte[0], as(OPERATOR)));
-            awaitThat(() -> SERVER.metric("http.connections.held.bytes") > 15 * MIB);
+            awaitThat(() -> SERVER.used(LimitName.HTTP_CONNECTION_MEMORY) > 15 * MIB);
 
             // The node first gives the readers a few seconds.
             awaitThat(() -> {
@@ -191,7 +192,7 @@ final class StalledClientsIT {
                 probe.send(HttpTestServer.request("GET", "/health/live", new byte[0]))
                         .read()
                         .is(200);
-                assertEquals(20, small.metric("http.connections"));
+                assertEquals(20, small.used(LimitName.HTTP_CONNECTIONS));
             }
         }
     }

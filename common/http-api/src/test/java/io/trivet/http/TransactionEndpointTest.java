@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.limit.LimitName;
 import io.trivet.http.InMemoryWorkers.Behavior;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -302,7 +303,7 @@ class TransactionEndpointTest {
         send("", GET_A + "," + GET_B).problem(413, "content-too-large");
         send("", GET_A + "," + GET_B + "," + COUNT).problem(413, "content-too-large");
         SERVER.get("/v1/kv/n").is(404);
-        awaitThat(() -> SERVER.metric("http.content.active.bytes") == 0);
+        awaitThat(() -> SERVER.used(LimitName.HTTP_REQUEST_MEMORY) == 0);
     }
 
     @Test
@@ -314,8 +315,8 @@ class TransactionEndpointTest {
                         .send(HttpTestServer.request(
                                 "POST", "/v1/txn?timeout=30s", body.getBytes(StandardCharsets.UTF_8))))
                 .toList();
-        awaitThat(() -> SERVER.metric("http.requests.active") + SERVER.metric("http.requests.waiting") == 64);
-        assertTrue(SERVER.metric("http.content.active.bytes") < 1 << 20);
+        awaitThat(() -> SERVER.running() + SERVER.metric("http.requests.waiting") == 64);
+        assertTrue(SERVER.used(LimitName.HTTP_REQUEST_MEMORY) < 1 << 20);
 
         SERVER.workers.silentAbout = Optional.empty();
         for (RawHttpClient client : clients) {

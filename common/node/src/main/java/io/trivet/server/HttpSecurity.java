@@ -7,6 +7,7 @@ import io.trivet.auth.NodeAuthentication;
 import io.trivet.auth.OidcSettings;
 import io.trivet.auth.TokenVerifier;
 import io.trivet.core.Scheduler;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.http.server.HttpAuditor;
 import io.trivet.oidc.OidcVerifier;
@@ -30,14 +31,14 @@ final class HttpSecurity {
     private final NodeAuthentication authentication;
     private final Optional<HttpAuditor> auditor;
 
-    HttpSecurity(Vertx vertx, Scheduler scheduler, ServerSettings settings, Metrics metrics) {
+    HttpSecurity(Vertx vertx, Scheduler scheduler, ServerSettings settings, Metrics metrics, LimitRegistry limits) {
         this.vertx = vertx;
         this.metrics = metrics;
         this.auth = settings.api().access().auth();
-        this.oidc = auth.oidc().map(provider -> new OidcVerifier(vertx, scheduler, provider));
+        this.oidc = auth.oidc().map(provider -> new OidcVerifier(vertx, scheduler, provider, limits));
         this.authentication = new NodeAuthentication(vertx, auth, oidc.map(TokenVerifier.class::cast));
         this.auditor = settings.audit()
-                .map(audit -> new HttpAuditor(new AuditLog(audit, settings.name(), System::currentTimeMillis)));
+                .map(audit -> new HttpAuditor(new AuditLog(audit, settings.name(), System::currentTimeMillis, limits)));
         registerMetrics();
     }
 

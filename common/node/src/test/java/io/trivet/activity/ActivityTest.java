@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.auth.User;
 import io.trivet.auth.UserRole;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.routing.RequestTimeline;
 import io.trivet.core.topology.NodeHealth;
 import io.trivet.core.upgrade.Release;
@@ -64,7 +66,7 @@ final class ActivityTest {
     }
 
     private static FairShare newShare() {
-        return new FairShare(100, () -> true);
+        return new FairShare(LimitRegistry.unread().open(LimitName.HTTP_WATCHERS, 100), () -> true);
     }
 
     private static FinishedRequest request(String route, String user, long bytes, long micros, Key... keys) {

@@ -9,6 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.trivet.activity.ActivityRecorder;
 import io.trivet.auth.User;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.routing.RequestTimeline;
 import io.trivet.doctor.Doctor;
@@ -58,7 +59,7 @@ final class DoctorTest {
                     node.nodeList(), maps, fixture.availability, "w" + number, Heartbeat.Role.WORKER);
             InventorySource inventory = new InventorySource(
                     new Metrics("w" + number), LimitRegistry.unread(), List.of(), () -> "file" + index / 2);
-            FairShare unused = new FairShare(1, () -> false);
+            FairShare unused = new FairShare(LimitRegistry.unread().open(LimitName.HTTP_WATCHERS, 1), () -> false);
             FairShares shares = new FairShares(unused, unused, unused);
             recorders.add(new ActivityRecorder(new Metrics("w" + number), node.scheduler()::wallClockMillis, shares));
             doctors.add(new Doctor(

@@ -1,5 +1,6 @@
 package io.trivet.memory;
 
+import io.trivet.core.limit.Limit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -11,38 +12,47 @@ import java.util.function.BooleanSupplier;
  * may use this class.
  */
 public final class FairShare {
-    /** Stands for strangers, and for the node itself. Their amounts are not counted. */
+    /** Stands for strangers, and for the node itself. Their amounts count towards the limit, but towards no share. */
     public static final String NO_USER = "";
 
     /** A user may hold this many times as much as is still free. So the first user gets eight ninths. */
     private static final int SHARE_OF_FREE = 8;
 
-    private final long capacity;
+    private final Limit limit;
     private final BooleanSupplier hasSeveralUsers;
     private final Map<String, Long> byUser = new HashMap<>();
-    private long used;
+    private long heldByUsers;
 
     /** @param hasSeveralUsers while this is false, the only user gets the whole capacity */
-    public FairShare(long capacity, BooleanSupplier hasSeveralUsers) {
-        this.capacity = capacity;
+    public FairShare(Limit limit, BooleanSupplier hasSeveralUsers) {
+        this.limit = limit;
         this.hasSeveralUsers = hasSeveralUsers;
     }
 
-    public synchronized boolean hasRoom(String user, long amount) {
-        return capacity - used - amount >= keptFromUser(user, 0);
+    public Limit limit() {
+        return limit;
     }
 
+    public synchronized boolean hasRoom(String user, long amount) {
+        return limit.max() - heldByUsers - amount >= keptFromUser(user, 0);
+    }
+
+    /** Counts the amount if it fits into the user's share, and otherwise a refusal. */
     public synchronized boolean tryTake(String user, long amount) {
-        boolean fits = hasRoom(user, amount);
-        add(user, fits ? amount : 0);
-        return fits;
+        if (!hasRoom(user, amount)) {
+            limit.refuse();
+            return false;
+        }
+        add(user, amount);
+        return true;
     }
 
     /** Counts an amount without a check. A negative amount gives it back. */
     public void add(String user, long amount) {
+        limit.add(amount);
         if (amount != 0 && !user.equals(NO_USER)) {
             synchronized (this) {
-                used += amount;
+                heldByUsers += amount;
                 byUser.merge(user, amount, (held, more) -> held + more == 0 ? null : held + more);
             }
         }
@@ -59,10 +69,6 @@ public final class FairShare {
         return held > 0 && hasSeveralUsers.getAsBoolean() ? (held + SHARE_OF_FREE - 1) / SHARE_OF_FREE : 0;
     }
 
-    public synchronized long used() {
-        return used;
-    }
-
     public synchronized Map<String, Long> byUser() {
         return Map.copyOf(byUser);
     }
@@ -70,7 +76,7 @@ public final class FairShare {
     /** Returns the user who holds more than half of the capacity, unless it is the cluster's only user. */
     public synchronized Optional<String> mainHolder() {
         return byUser.keySet().stream()
-                .filter(user -> byUser.get(user) > capacity / 2 && hasSeveralUsers.getAsBoolean())
+                .filter(user -> byUser.get(user) > limit.max() / 2 && hasSeveralUsers.getAsBoolean())
                 .findAny();
     }
 }

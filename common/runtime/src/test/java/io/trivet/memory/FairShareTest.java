@@ -2,6 +2,8 @@ package io.trivet.memory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -9,7 +11,8 @@ import org.junit.jupiter.api.Test;
 
 final class FairShareTest {
     private boolean hasSeveralUsers = true;
-    private final FairShare share = new FairShare(2_000, () -> hasSeveralUsers);
+    private final FairShare share =
+            new FairShare(LimitRegistry.unread().open(LimitName.HTTP_WATCHERS, 2_000), () -> hasSeveralUsers);
 
     private long takeAll(String user) {
         return IntStream.range(0, 3_000).filter(i -> share.tryTake(user, 1)).count();

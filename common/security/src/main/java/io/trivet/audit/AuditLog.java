@@ -1,5 +1,6 @@
 package io.trivet.audit;
 
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.settings.InvalidSettingsException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,17 +55,18 @@ public final class AuditLog {
         }
     }
 
-    public AuditLog(AuditSettings settings, String node, LongSupplier wallClock) {
+    public AuditLog(AuditSettings settings, String node, LongSupplier wallClock, LimitRegistry limits) {
         this.settings = settings;
         this.node = node;
         this.wallClock = wallClock;
-        this.main = queueFor(settings.file(), settings.files());
-        this.anonymous = queueFor(settings.anonymousFile(), ANONYMOUS_FILES);
+        this.main = queueFor(settings.file(), settings.files(), limits);
+        this.anonymous = queueFor(settings.anonymousFile(), ANONYMOUS_FILES, limits);
     }
 
-    private AuditQueue queueFor(Path file, int files) {
+    private AuditQueue queueFor(Path file, int files, LimitRegistry limits) {
         return new AuditQueue(
-                settings.usesStandardOutput() ? AuditLog::print : new RotatingFile(file, settings.fileBytes(), files));
+                settings.usesStandardOutput() ? AuditLog::print : new RotatingFile(file, settings.fileBytes(), files),
+                limits);
     }
 
     /** Shares the stream with the node's log, so that their lines do not interleave. */

@@ -1,9 +1,11 @@
 package io.trivet.audit;
 
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import java.io.IOException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -18,7 +20,7 @@ final class AuditQueue {
 
     private final Output output;
     private final Queue<byte[]> lines = new ConcurrentLinkedQueue<>();
-    private final AtomicLong bytes = new AtomicLong();
+    private final Limit bytes;
     private final AtomicLongArray lost = new AtomicLongArray(AuditLog.Loss.values().length);
     private final long[] noted = new long[lost.length()];
     private boolean failing;
@@ -34,7 +36,8 @@ final class AuditQueue {
         default void release() throws IOException {}
     }
 
-    AuditQueue(Output output) {
+    AuditQueue(Output output, LimitRegistry limits) {
+        this.bytes = limits.open(LimitName.AUDIT_QUEUE, MAX_BYTES);
         this.output = output;
     }
 
@@ -43,11 +46,10 @@ final class AuditQueue {
     }
 
     void add(byte[] line) {
-        if (bytes.addAndGet(line.length) > MAX_BYTES) {
-            bytes.addAndGet(-line.length);
-            countLoss(AuditLog.Loss.QUEUE_FULL);
-        } else {
+        if (bytes.tryTake(line.length)) {
             lines.add(line);
+        } else {
+            countLoss(AuditLog.Loss.QUEUE_FULL);
         }
     }
 
@@ -63,7 +65,7 @@ final class AuditQueue {
     void drain() {
         for (int count = lines.size(); count > 0; count--) {
             byte[] line = lines.remove();
-            bytes.addAndGet(-line.length);
+            bytes.release(line.length);
             if (!tryWrite(line)) {
                 countLoss(AuditLog.Loss.WRITE_FAILED);
             }

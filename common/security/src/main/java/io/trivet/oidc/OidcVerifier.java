@@ -10,6 +10,9 @@ import io.trivet.auth.User;
 import io.trivet.auth.UserDirectory;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -36,11 +39,13 @@ public final class OidcVerifier implements TokenVerifier {
     private final ProviderKeys keys;
     private final JwtValidator validator;
     private final WorkerExecutor thread;
-    private final VerifiedTokens verified = new VerifiedTokens();
+    private final VerifiedTokens verified;
     private final Map<Bytes, Future<OidcIdentity>> checks = new HashMap<>();
-    private int waiting;
+    private final Limit waiting;
 
-    public OidcVerifier(Vertx vertx, Scheduler scheduler, OidcSettings settings) {
+    public OidcVerifier(Vertx vertx, Scheduler scheduler, OidcSettings settings, LimitRegistry limits) {
+        this.verified = new VerifiedTokens(limits);
+        this.waiting = limits.open(LimitName.OIDC_CHECKS, MAX_WAITING_REQUESTS);
         this.home = vertx.getOrCreateContext();
         this.scheduler = scheduler;
         this.keys = new ProviderKeys(new OidcDiscovery(vertx, settings, DOWNLOAD_TIMEOUT_MILLIS), scheduler);
@@ -92,13 +97,13 @@ public final class OidcVerifier implements TokenVerifier {
     /** Concurrent requests with the same token share one check. */
     private Future<OidcIdentity> awaitCheck(String token, Bytes hash) {
         int weight = 1 + token.length() / BYTES_PER_REQUEST;
-        if (waiting + weight > MAX_WAITING_REQUESTS) {
-            return Future.failedFuture("too many new tokens are waiting for their check");
+        if (!waiting.hasRoom(weight)) {
+            return Future.failedFuture(waiting.refuse().reached());
         }
         Future<OidcIdentity> check = checks.computeIfAbsent(hash, first -> check(token, hash));
-        waiting += weight;
+        waiting.add(weight);
         return check.andThen(done -> {
-            waiting -= weight;
+            waiting.release(weight);
             checks.remove(hash, check);
         });
     }

@@ -2,6 +2,9 @@ package io.trivet.oidc;
 
 import com.nimbusds.jose.jwk.JWKSet;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,8 +18,12 @@ final class VerifiedTokens {
     private static final int BYTES_PER_GROUP = 64;
 
     private final Map<Bytes, OidcIdentity> identities = new LinkedHashMap<>(16, 0.75f, true);
+    private final Limit bytes;
     private JWKSet verifiedWith = new JWKSet();
-    private long bytes;
+
+    VerifiedTokens(LimitRegistry limits) {
+        this.bytes = limits.open(LimitName.OIDC_TOKENS, MAX_TOKENS * BYTES_PER_TOKEN);
+    }
 
     synchronized Optional<OidcIdentity> find(Bytes hash, JWKSet keys, long wallClockMillis) {
         forgetUnlessVerifiedWith(keys);
@@ -26,11 +33,12 @@ final class VerifiedTokens {
     synchronized void add(Bytes hash, JWKSet keys, OidcIdentity identity) {
         forgetUnlessVerifiedWith(keys);
         if (identities.putIfAbsent(hash, identity) == null) {
-            bytes += sizeOf(identity);
+            bytes.add(sizeOf(identity));
         }
         Iterator<OidcIdentity> oldest = identities.values().iterator();
-        while (bytes > MAX_TOKENS * BYTES_PER_TOKEN) {
-            bytes -= sizeOf(oldest.next());
+        while (!bytes.hasRoom(0)) {
+            bytes.refuse();
+            bytes.release(sizeOf(oldest.next()));
             oldest.remove();
         }
     }
@@ -40,7 +48,7 @@ final class VerifiedTokens {
         if (keys != verifiedWith) {
             verifiedWith = keys;
             identities.clear();
-            bytes = 0;
+            bytes.set(0);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.trivet.tls;
 
+import io.trivet.core.limit.Limit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,13 +16,12 @@ import java.util.Map;
  * <p>This class is thread-safe.
  */
 public final class HandshakeLimit<H> {
-    private final long maxCost;
+    private final Limit totalCost;
     private final Weight weight;
     /** The oldest handshake comes first. */
     private final Map<H, Usage> usages = new LinkedHashMap<>();
 
     private final Map<Object, Long> costBySender = new HashMap<>();
-    private long totalCost;
 
     /** The measure by which a sender is the heaviest. */
     public enum Weight {
@@ -31,8 +31,8 @@ public final class HandshakeLimit<H> {
 
     private record Usage(Object sender, long cost, long sinceNanos) {}
 
-    public HandshakeLimit(long maxCost, Weight weight) {
-        this.maxCost = maxCost;
+    public HandshakeLimit(Limit totalCost, Weight weight) {
+        this.totalCost = totalCost;
         this.weight = weight;
     }
 
@@ -43,7 +43,8 @@ public final class HandshakeLimit<H> {
         usages.put(handshake, new Usage(sender, cost, before.sinceNanos));
         charge(sender, cost - before.cost);
         List<H> evicted = new ArrayList<>();
-        while (totalCost > maxCost) {
+        while (!totalCost.hasRoom(0)) {
+            totalCost.refuse();
             H heaviest = Collections.max(
                             usages.entrySet(), Comparator.comparingDouble(each -> weigh(each.getValue(), now)))
                     .getKey();
@@ -61,7 +62,7 @@ public final class HandshakeLimit<H> {
     }
 
     private void charge(Object sender, long cost) {
-        totalCost += cost;
+        totalCost.add(cost);
         costBySender.merge(sender, cost, Long::sum);
         costBySender.remove(sender, 0L);
     }

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
+import io.trivet.fixture.LimitAssertions;
 import io.trivet.settings.InvalidSettingsException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -22,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class AuditLogTest {
     private static final int FILE_BYTES = 64 << 10;
+
+    private final LimitRegistry limits = LimitRegistry.unread();
 
     @TempDir
     private Path directory;
@@ -71,12 +76,13 @@ final class AuditLogTest {
 
     @Test
     void lossesAreNotedOnceTheFileIsWritableAgain() throws IOException {
-        AuditQueue queue = new AuditQueue(new RotatingFile(directory.resolve("gone/audit.log"), FILE_BYTES, 2));
+        AuditQueue queue = new AuditQueue(new RotatingFile(directory.resolve("gone/audit.log"), FILE_BYTES, 2), limits);
         Supplier<AuditLine> note = () -> new AuditLine("lost", "w1", 0);
         for (int i = 0; i < 11; i++) {
             queue.add(new byte[AuditQueue.MAX_BYTES / 8]);
         }
         queue.drain();
+        LimitAssertions.assertReachedAndLeft(limits, LimitName.AUDIT_QUEUE);
         queue.noteLosses(note);
 
         Files.createDirectory(directory.resolve("gone"));
@@ -114,7 +120,7 @@ final class AuditLogTest {
     }
 
     private AuditLog started(String name) {
-        AuditLog log = new AuditLog(new AuditSettings(directory.resolve(name), FILE_BYTES, 3), "w1", () -> 0);
+        AuditLog log = new AuditLog(new AuditSettings(directory.resolve(name), FILE_BYTES, 3), "w1", () -> 0, limits);
         log.start();
         return log;
     }

@@ -23,7 +23,10 @@ import io.trivet.auth.UserDirectory;
 import io.trivet.auth.UsersJson;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.topology.StoredUsers;
+import io.trivet.fixture.LimitAssertions;
 import io.trivet.fixture.VirtualTime;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -55,6 +58,7 @@ final class OidcVerifierTest {
                        {"name": "shop", "role": "client", "oidc_subjects": ["ada"]}]}
             """);
 
+    private final LimitRegistry limits = LimitRegistry.unread();
     private final ManualClock clock = new ManualClock();
     private Vertx vertx;
     private Context loop;
@@ -235,11 +239,12 @@ final class OidcVerifierTest {
         floodSent.countDown();
         Future.join(flood).otherwiseEmpty().await();
         assertEquals("staff", userOf(provider.sign(provider.claims("bob", "all"))));
+        LimitAssertions.assertReachedAndLeft(limits, LimitName.OIDC_CHECKS);
     }
 
     @Test
     void theCacheDropsTheOldestToken() {
-        VerifiedTokens cache = new VerifiedTokens();
+        VerifiedTokens cache = new VerifiedTokens(limits);
         JWKSet keys = new JWKSet();
         for (int i = 0; i <= VerifiedTokens.MAX_TOKENS; i++) {
             cache.add(Bytes.utf8("hash" + i), keys, new OidcIdentity("ada", Set.of(), 1));
@@ -247,6 +252,8 @@ final class OidcVerifierTest {
 
         assertTrue(cache.find(Bytes.utf8("hash0"), keys, 0).isEmpty());
         assertTrue(cache.find(Bytes.utf8("hash1"), keys, 0).isPresent());
+        assertTrue(cache.find(Bytes.utf8("hash1"), new JWKSet(), 0).isEmpty());
+        LimitAssertions.assertReachedAndLeft(limits, LimitName.OIDC_TOKENS);
     }
 
     private JsonObject ada() {
@@ -254,7 +261,7 @@ final class OidcVerifierTest {
     }
 
     private OidcVerifier verifierWith(JsonObject settings) {
-        return new OidcVerifier(vertx, clock, TestOidcProvider.read(settings));
+        return new OidcVerifier(vertx, clock, TestOidcProvider.read(settings), limits);
     }
 
     private String userOf(String jwt) {

@@ -11,10 +11,17 @@ class LimitsDocumentTest {
     @Test
     void theReferenceNamesEveryLimit() throws IOException {
         String rows = Stream.of(LimitName.values())
-                .map(name -> "| `%s` | %s | %s |\n"
-                        .formatted(name.label(), name.counts(), name.use() == LimitName.Use.CACHE ? "may stay" : "0"))
+                .map(name -> "| `%s` | %s | %s |\n".formatted(name.label(), name.counts(), useAtRest(name)))
                 .collect(Collectors.joining());
 
         GeneratedFile.assertPageUpToDate("limits.md", "| Name | Counts the | Use at rest |\n|---|---|---|\n" + rows);
+    }
+
+    private static String useAtRest(LimitName name) {
+        return switch (name.use()) {
+            case WORK -> "0";
+            case HELD -> "0 without clients";
+            case CACHE -> "may stay";
+        };
     }
 }

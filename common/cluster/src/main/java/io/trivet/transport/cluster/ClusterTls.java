@@ -3,6 +3,7 @@ package io.trivet.transport.cluster;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.tls.ReloadingTls;
 import io.trivet.tls.TlsFiles;
 import io.trivet.transport.port.TlsCodecFactory;
@@ -75,7 +76,7 @@ public final class ClusterTls {
     }
 
     /** @param name the port's setting, for log lines */
-    public TlsPort newPort(String name, Duration handshakeTimeout) {
-        return new TlsPort(name, isClient -> codecs.create(isClient), handshakeThread, handshakeTimeout);
+    public TlsPort newPort(String name, Duration handshakeTimeout, LimitRegistry limits) {
+        return new TlsPort(name, isClient -> codecs.create(isClient), handshakeThread, handshakeTimeout, limits);
     }
 }

@@ -1,5 +1,7 @@
 package io.trivet.transport.port;
 
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.tls.HandshakeLimit;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -21,9 +23,16 @@ public final class TlsPort {
     private final Duration timeout;
 
     /** Each handshake of an accepted connection costs 1. */
-    private final HandshakeLimit<TlsHandshake> limit = new HandshakeLimit<>(MAX_HANDSHAKES, HandshakeLimit.Weight.COST);
+    private final HandshakeLimit<TlsHandshake> limit;
 
-    public TlsPort(String name, TlsCodec.Source codecs, ScheduledExecutorService thread, Duration timeout) {
+    public TlsPort(
+            String name,
+            TlsCodec.Source codecs,
+            ScheduledExecutorService thread,
+            Duration timeout,
+            LimitRegistry limits) {
+        this.limit = new HandshakeLimit<>(
+                limits.open(LimitName.NODE_HANDSHAKES, MAX_HANDSHAKES), HandshakeLimit.Weight.COST);
         this.name = name;
         this.codecs = codecs;
         this.thread = thread;

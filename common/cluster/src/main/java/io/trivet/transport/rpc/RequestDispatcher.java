@@ -113,7 +113,7 @@ final class RequestDispatcher {
             OperationResponse overloaded = new OperationResponse(Rejected.overloaded(limit), 0);
             endpoint.respond(from, new ResponseMessage(call.correlationId(), new RpcResponse.Executed(overloaded)));
         } else if (call.request().expires() || call.request().retainedBytes() > 0) {
-            fail(from, call, "the limit " + limit.label() + " is reached");
+            fail(from, call, limit.reached());
         }
     }
 

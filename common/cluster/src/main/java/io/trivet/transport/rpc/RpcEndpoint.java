@@ -102,10 +102,7 @@ public final class RpcEndpoint {
         }
         boolean responsive = channel.isResponsive(now) || channel.pendingCount() == 0 && refusal.isEmpty();
         LimitName limit = refusal.orElseGet(channel::memoryLimit);
-        return notSent(
-                address,
-                "the limit " + limit.label() + " is reached",
-                Optional.of(limit).filter(any -> responsive));
+        return notSent(address, limit.reached(), Optional.of(limit).filter(any -> responsive));
     }
 
     private <R> Future<R> notSent(String address, String reason, Optional<LimitName> limit) {

@@ -3,6 +3,7 @@ package io.trivet.transport.cluster;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.settings.HostPort;
 import io.trivet.tls.TlsPolicy;
 import io.trivet.transport.message.EventBusAddresses;
@@ -43,7 +44,8 @@ public final class ForeignNode {
                 "an attacker's port",
                 isClient -> codec(own, ANY_AUTHORITY, isClient),
                 thread,
-                TlsPolicy.HANDSHAKE_TIMEOUT));
+                TlsPolicy.HANDSHAKE_TIMEOUT,
+                LimitRegistry.unread()));
         Optional<HazelcastInstance> hazelcast = start(clusterName, seedPort, tls);
         try {
             hazelcast.ifPresent(member -> publish(member, tls, topic, body));

@@ -13,6 +13,9 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import io.trivet.certs.CertificateAuthority;
 import io.trivet.certs.CertificateProfile;
 import io.trivet.certs.IssuedCertificate;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
+import io.trivet.fixture.LimitAssertions;
 import io.trivet.settings.InvalidSettingsException;
 import io.trivet.tls.ReloadingTls;
 import io.trivet.transport.cluster.ClusterTls;
@@ -52,6 +55,7 @@ class TlsPortIT {
     private static final CertificateAuthority AUTHORITY = CertificateAuthority.create();
     private static final Duration NEVER = Duration.ofMinutes(5);
 
+    private final LimitRegistry limits = LimitRegistry.unread();
     private final Vertx local = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     private final List<Vertx> sessions = new ArrayList<>();
     private final ClusterWarnings warnings = new ClusterWarnings();
@@ -107,7 +111,7 @@ class TlsPortIT {
     }
 
     private Request listen(ClusterTls tls, Duration timeout) {
-        return listen(tls.newPort("BUS_PORT", timeout));
+        return listen(tls.newPort("BUS_PORT", timeout, limits));
     }
 
     private Request listen(TlsPort tls) {
@@ -122,7 +126,7 @@ class TlsPortIT {
     }
 
     private Future<Void> send(ClusterTls tls, int port, Duration timeout) {
-        NetClient client = session(tls.newPort("BUS_PORT", timeout)).createNetClient();
+        NetClient client = session(tls.newPort("BUS_PORT", timeout, limits)).createNetClient();
         return client.connect(port, "127.0.0.1")
                 .compose(socket -> socket.write("x"))
                 .eventually(client::close);
@@ -173,7 +177,8 @@ class TlsPortIT {
                 "BUS_PORT",
                 isClient -> ForeignNode.codec(context, trust, isClient),
                 GlobalEventExecutor.INSTANCE,
-                NEVER));
+                NEVER,
+                limits));
         ClusterAttacker former = ClusterAttacker.with(directory);
         assertTrue(former.getsAnswer(request));
 
@@ -227,7 +232,7 @@ class TlsPortIT {
 
     @Test
     void aFloodDisplacesOnlyItsOwnOldestHandshakes() {
-        TlsPort port = load(AUTHORITY.node("n")).newPort("BUS_PORT", NEVER);
+        TlsPort port = load(AUTHORITY.node("n")).newPort("BUS_PORT", NEVER, limits);
         List<TlsHandshake> handshakes = new ArrayList<>();
         List<TlsHandshake> closed = new ArrayList<>();
         for (int i = 0; i < TlsPort.MAX_HANDSHAKES + 2; i++) {
@@ -235,12 +240,14 @@ class TlsPortIT {
         }
         assertEquals(handshakes.subList(1, 3), closed);
         handshakes.forEach(TlsHandshake::abort);
+        LimitAssertions.assertReachedAndLeft(limits, LimitName.NODE_HANDSHAKES);
     }
 
     @Test
     void anOversizedHandshakeIsClosed() {
         List<TlsHandshake> closed = new ArrayList<>();
-        TlsHandshake handshake = accept(load(AUTHORITY.node("n")).newPort("BUS_PORT", NEVER), "10.6.6.6", closed);
+        TlsHandshake handshake =
+                accept(load(AUTHORITY.node("n")).newPort("BUS_PORT", NEVER, limits), "10.6.6.6", closed);
         handshake.receive(Unpooled.buffer().writeByte(22).writeZero(TlsHandshake.MAX_BYTES));
         assertEquals(List.of(handshake), closed);
     }

@@ -103,6 +103,6 @@ public final class Limit {
     public long stuckMillis() {
         long since = firstRefusalAt;
         boolean isRefusing = since != NOT_REFUSING && owner.nowMillis() - lastRefusalAt <= FORGET_REFUSALS_MILLIS;
-        return isRefusing && used() > 0 ? Math.max(0, lastRefusalAt - since) : 0;
+        return isRefusing && used() > 0 && name.use() != LimitName.Use.HELD ? Math.max(0, lastRefusalAt - since) : 0;
     }
 }

@@ -1,15 +1,38 @@
 package io.trivet.core.limit;
 
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Names every limit of a node. docs/internals/limits.md says how to add one. */
 public enum LimitName {
     MEMORY("bytes that the node holds for clients and for other nodes"),
 
-    HTTP_MEMORY("bytes that the node holds for clients"),
-    HTTP_CONNECTION_MEMORY("bytes of unfinished requests and unread responses"),
+    HTTP_MEMORY("bytes that the node holds for clients", Use.HELD),
+    HTTP_CONNECTION_MEMORY("bytes of unfinished requests and unread responses", Use.HELD),
     HTTP_REQUEST_MEMORY("bytes of the bodies that the node is working on"),
-    HTTP_EVENT_MEMORY("bytes of unread watch events on one event loop"),
+    HTTP_LARGE_BODIES("bytes of the large bodies in connections and in running requests", Use.HELD),
+    HTTP_EVENT_MEMORY("bytes of unread watch events on one event loop", Use.HELD),
+    HTTP_WATCH_BACKLOG("bytes of the unread events of one watch stream", Use.HELD),
+    HTTP_WATCHERS("watch streams and long polls", Use.HELD),
+    HTTP_BACKUPS("backups that the node is sending", Use.HELD),
+    HTTP_CONNECTIONS("open HTTP connections", Use.HELD),
+    HTTP_REQUESTS("running requests for keys on one event loop"),
+    HTTP_BULK_REQUESTS("running requests with many operations on one event loop"),
+    HTTP_TRANSFERS("running transfers of large values and pages on one event loop"),
+    HTTP_SNAPSHOTS("running snapshots on one event loop"),
+    HTTP_QUEUE("bytes of the requests that wait in one queue"),
+    HTTP_RENEWALS("renewals of leases that bypass the queue of one event loop"),
+    HTTP_RENEWAL_BATCHES("batches of renewals that bypass the queue of one event loop"),
+
+    CONNECTIONS_PER_ADDRESS("HTTP connections from one IP address", Use.HELD),
+    CONSOLE_PAGES("open pages of the console", Use.HELD),
+    LOCK_SIZE("bytes of the holders and waiters of one lock; the metrics show only its refusals"),
+    CLIENT_HANDSHAKES("bytes of the unfinished TLS handshakes of HTTP clients on one event loop"),
+    NODE_HANDSHAKES("unfinished TLS handshakes on one cluster port"),
+    OIDC_CHECKS("requests that wait for the check of a new OpenID Connect token"),
+    OIDC_TOKENS("bytes of the remembered OpenID Connect tokens", Use.CACHE),
+    AUDIT_QUEUE("bytes of the unwritten lines of one audit file"),
 
     GATEWAY_OPERATIONS("operations in progress at one gateway"),
     LEADER_OPERATIONS("operations in progress at one partition"),
@@ -45,6 +68,8 @@ public enum LimitName {
     public enum Use {
         /** It returns to zero. */
         WORK,
+        /** It returns to zero when the clients disconnect. They may keep it full until then, so it is never stuck. */
+        HELD,
         /** It may stay. */
         CACHE
     }
@@ -65,6 +90,19 @@ public enum LimitName {
     /** Returns the name that users see in errors and metrics. */
     public String label() {
         return label;
+    }
+
+    /** Returns the words for an error message. They survive the way between nodes, where a failure is only text. */
+    public String reached() {
+        return "the limit " + label + " is reached";
+    }
+
+    /** Finds the limit whose {@link #reached} is part of a failure's message. */
+    public static Optional<LimitName> causeOf(Throwable failure) {
+        String message = String.valueOf(failure.getMessage());
+        return Stream.of(values())
+                .filter(name -> message.contains(name.reached()))
+                .findFirst();
     }
 
     /** Describes what the limit counts. */

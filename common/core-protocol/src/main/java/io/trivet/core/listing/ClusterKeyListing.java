@@ -5,6 +5,7 @@ import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.listing.SnapshotMark.Answer;
 import io.trivet.core.listing.SnapshotMark.Step;
 import io.trivet.core.routing.LeaderSearch;
@@ -150,18 +151,21 @@ public final class ClusterKeyListing implements KeyListing {
                             Step.MARK, step -> markAll(step).compose(answers -> nextStep(step, answers))))
                     .compose(unchanged -> FutureSequence.repeat(query.span(), rest -> addPage(rest, all, true)))
                     .andThen(result -> markAll(Step.END))
-                    .onComplete(listed -> done.complete(all.page()), cause -> retry(done));
+                    .onComplete(listed -> done.complete(all.page()), cause -> retry(done, cause));
         }
 
         /** Each attempt costs a search for leaders, so the pauses grow with the time that has passed. */
-        private void retry(Promise<Page> done) {
+        private void retry(Promise<Page> done, Throwable cause) {
             long pauseMillis = RETRY_DELAY_MILLIS + waitedMillis() / WAIT_PER_PAUSE;
             if (measured.page().more()) {
                 done.complete(Page.TOO_LARGE);
             } else if (scheduler.nowMillis() + pauseMillis < deadline && !routesFor(query).anyUnavailable) {
                 scheduler.schedule(pauseMillis, () -> new SnapshotAttempt(query, deadline, knownToFit).run(done));
             } else {
-                done.fail(new UnavailableException("No snapshot: a leader is not ready, or the keys are too busy."));
+                String reason = LimitName.causeOf(cause)
+                        .map(LimitName::reached)
+                        .orElse("a leader is not ready, or the keys are too busy");
+                done.fail(new UnavailableException("No snapshot: " + reason + "."));
             }
         }
 
@@ -306,7 +310,7 @@ public final class ClusterKeyListing implements KeyListing {
 
         private void retry(List<Integer> partitions) {
             if (query.snapshot() || query.small()) {
-                fail("A lane may have lost its mark, or a small query would have to wait for a leader.");
+                fail("A lane may have lost its mark, or a small query would have to wait for a leader." + lastFailure);
             } else if (!done.future().isComplete()) {
                 Future.join(search.find(partitions), scheduler.delay(RETRY_DELAY_MILLIS))
                         .onComplete(found -> fetch(routesTo(partitions)));

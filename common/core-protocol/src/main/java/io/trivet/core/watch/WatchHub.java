@@ -70,7 +70,7 @@ public final class WatchHub {
      */
     public Optional<Subscription> watch(WatchFilter filter, Optional<WatchCursor> since, WatchListener listener) {
         Optional<ClusterMap> map = source.map();
-        if (closed || map.isEmpty()) {
+        if (!acceptsWatchers()) {
             return Optional.empty();
         }
         WatchScope scope = WatchScope.of(filter, map.get());
@@ -87,6 +87,10 @@ public final class WatchHub {
         start(map.get());
         poller.addKeys(filter.prefix());
         return Optional.of(new SessionSubscription(session, map.get()));
+    }
+
+    public boolean acceptsWatchers() {
+        return !closed && source.map().isPresent();
     }
 
     private void updateIncludeValues() {

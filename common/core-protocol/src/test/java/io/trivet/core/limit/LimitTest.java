@@ -46,6 +46,17 @@ class LimitTest {
     }
 
     @Test
+    void isNotStuckIfClientsMayHoldIt() {
+        Limit watchers = registry.open(LimitName.HTTP_WATCHERS, 1);
+        watchers.add(1);
+        watchers.refuse();
+        now += 5_000;
+        watchers.refuse();
+
+        assertEquals(0, watchers.stuckMillis());
+    }
+
+    @Test
     void aClosedScopeLeavesOnlyItsRefusals() {
         LimitRegistry scope = registry.newScope(7);
         scope.open(LimitName.CACHED_KEYS, 0).refuse();

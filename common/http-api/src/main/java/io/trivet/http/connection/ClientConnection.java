@@ -9,8 +9,10 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.HttpObjectDecoder;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.AttributeKey;
+import io.trivet.core.limit.LimitName;
 import io.trivet.http.backend.HttpApiSettings;
 import io.vertx.core.http.HttpConnection;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -105,11 +107,11 @@ public final class ClientConnection {
     }
 
     /**
-     * Call this when a request has proven that the client is a user, and not a stranger. Returns false if that user
-     * may have no further connection.
+     * Call this when a request has proven that the client is a user, and not a stranger. Returns the limit that
+     * refuses that user a further connection, if there is one.
      */
-    public boolean trust(String user) {
-        return account.user().equals(user) || limiter.claim(account, user);
+    public Optional<LimitName> trust(String user) {
+        return account.user().equals(user) ? Optional.empty() : limiter.claim(account, user);
     }
 
     public boolean isTrusted() {

@@ -20,12 +20,8 @@ public final class ClientConnections {
     /** @param memory the part of the node's budget that connections may hold */
     public ClientConnections(HttpApiSettings settings, MemoryBudget memory, BooleanSupplier hasSeveralUsers) {
         this.settings = settings;
-        this.limiter = new ConnectionLimiter(settings.capacity(), hasSeveralUsers);
+        this.limiter = new ConnectionLimiter(memory.limits(), settings.capacity(), hasSeveralUsers);
         this.budget = new ConnectionBudget(memory, hasSeveralUsers);
-    }
-
-    public int open() {
-        return limiter.open();
     }
 
     public FairShare share() {

@@ -1,5 +1,6 @@
 package io.trivet.http.connection;
 
+import io.trivet.core.limit.LimitName;
 import io.trivet.memory.FairShare;
 import io.trivet.memory.MemoryBudget;
 import java.util.Comparator;
@@ -7,7 +8,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -29,11 +29,10 @@ public final class ConnectionBudget {
     private final MemoryBudget memory;
     private final FairShare share;
     private final Set<ConnectionAccount> holders = new HashSet<>();
-    private final AtomicLong closed = new AtomicLong();
 
     public ConnectionBudget(MemoryBudget memory, BooleanSupplier hasSeveralUsers) {
         this.memory = memory;
-        this.share = new FairShare(memory.limit(), hasSeveralUsers);
+        this.share = new FairShare(memory.limits().open(LimitName.HTTP_LARGE_BODIES, memory.limit()), hasSeveralUsers);
     }
 
     /** Counts each user's bodies, both in the connections and while the node works on them. */
@@ -47,11 +46,6 @@ public final class ConnectionBudget {
 
     public long used() {
         return memory.used();
-    }
-
-    /** Returns the number of connections that were closed for their memory. */
-    public long closed() {
-        return closed.get();
     }
 
     /** Counts bytes that are already allocated. This may close any connection, including the caller's. */
@@ -114,9 +108,9 @@ public final class ConnectionBudget {
 
     private List<ConnectionAccount> evict(List<ConnectionAccount> accounts) {
         for (ConnectionAccount account : accounts) {
+            memory.refuse(MemoryBudget.Priority.SMALL);
             account.evicted = true;
             set(account, 0);
-            closed.incrementAndGet();
         }
         return accounts;
     }

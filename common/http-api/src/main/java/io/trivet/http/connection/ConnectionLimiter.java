@@ -1,5 +1,7 @@
 package io.trivet.http.connection;
 
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.http.backend.HttpApiSettings.Capacity;
 import io.trivet.memory.FairShare;
 import java.net.InetAddress;
@@ -10,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Limits the HTTP connections of a node, in total and per address. At a limit, a new connection replaces the oldest
@@ -20,38 +23,34 @@ final class ConnectionLimiter {
     /** Every newcomer is a stranger at first, and needs some time to send its request. */
     static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Capacity limits;
+    private final LimitRegistry limits;
+    private final int maxPerAddress;
     private final Map<ConnectionAccount, InetAddress> open = new HashMap<>();
     private final Map<InetAddress, Address> addresses = new HashMap<>();
     private final BooleanSupplier hasSeveralUsers;
     private final FairShare share;
 
-    private final class Address {
-        final FairShare share = new FairShare(limits.connectionsPerAddress(), hasSeveralUsers);
-        int open;
-    }
+    private record Address(LimitRegistry scope, FairShare share) {}
 
-    ConnectionLimiter(Capacity limits, BooleanSupplier hasSeveralUsers) {
+    ConnectionLimiter(LimitRegistry limits, Capacity capacity, BooleanSupplier hasSeveralUsers) {
         this.limits = limits;
+        this.maxPerAddress = capacity.connectionsPerAddress();
         this.hasSeveralUsers = hasSeveralUsers;
-        this.share = new FairShare(limits.connections(), hasSeveralUsers);
+        this.share = new FairShare(limits.open(LimitName.HTTP_CONNECTIONS, capacity.connections()), hasSeveralUsers);
     }
 
     FairShare share() {
         return share;
     }
 
-    synchronized int open() {
-        return open.size();
-    }
-
     /** Returns the connection that the caller must close, which may be the new one. */
     synchronized Optional<ConnectionAccount> admit(ConnectionAccount account, InetAddress address, long nowNanos) {
         boolean addressIsFull = !address.isLoopbackAddress()
                 && addresses.containsKey(address)
-                && addresses.get(address).open >= limits.connectionsPerAddress();
+                && !addresses.get(address).share.limit().hasRoom(1);
         Optional<ConnectionAccount> replaced = Optional.empty();
-        if (addressIsFull || open.size() >= limits.connections()) {
+        if (addressIsFull || !share.limit().hasRoom(1)) {
+            (addressIsFull ? addresses.get(address).share : share).limit().refuse();
             replaced = oldestStranger(nowNanos, other -> !addressIsFull || other.equals(address))
                     .or(() -> address.isLoopbackAddress() ? longestSilent(nowNanos) : Optional.empty());
             if (replaced.isEmpty()) {
@@ -60,25 +59,34 @@ final class ConnectionLimiter {
             release(replaced.get());
         }
         open.put(account, address);
-        addresses.computeIfAbsent(address, first -> new Address()).open++;
+        addresses.computeIfAbsent(address, this::newAddress);
+        count(account, address, 1);
         return replaced;
     }
 
+    private Address newAddress(InetAddress address) {
+        LimitRegistry scope = limits.newScope();
+        long max = address.isLoopbackAddress() ? share.limit().max() : maxPerAddress;
+        return new Address(scope, new FairShare(scope.open(LimitName.CONNECTIONS_PER_ADDRESS, max), hasSeveralUsers));
+    }
+
     /**
-     * Counts a connection for this user instead of its earlier one, or returns false. The caller must then close it.
-     * The connections of strangers count as free here, because a newcomer can replace them.
+     * Counts a connection for this user instead of its earlier one, or returns the limit that refuses it. The caller
+     * must then close it. The connections of strangers count as free here, because a newcomer can replace them.
      */
-    synchronized boolean claim(ConnectionAccount account, String user) {
+    synchronized Optional<LimitName> claim(ConnectionAccount account, String user) {
         InetAddress address = open.get(account);
         if (address == null) {
-            return false;
+            return Optional.of(LimitName.HTTP_CONNECTIONS);
         }
         count(account, address, -1);
-        boolean fits = share.hasRoom(user, 1)
-                && (address.isLoopbackAddress() || addresses.get(address).share.hasRoom(user, 1));
-        account.setUser(fits ? user : FairShare.NO_USER);
+        Optional<LimitName> refusal = Stream.of(share, addresses.get(address).share)
+                .filter(each -> !each.hasRoom(user, 1))
+                .findFirst()
+                .map(full -> full.limit().refuse());
+        account.setUser(refusal.isEmpty() ? user : FairShare.NO_USER);
         count(account, address, 1);
-        return fits;
+        return refusal;
     }
 
     private void count(ConnectionAccount account, InetAddress address, int connections) {
@@ -106,7 +114,9 @@ final class ConnectionLimiter {
         InetAddress address = open.remove(account);
         if (address != null) {
             count(account, address, -1);
-            addresses.computeIfPresent(address, (same, from) -> --from.open == 0 ? null : from);
+            if (addresses.get(address).share.limit().used() == 0) {
+                addresses.remove(address).scope.close();
+            }
         }
     }
 }

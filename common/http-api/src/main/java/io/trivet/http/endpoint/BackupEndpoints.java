@@ -9,6 +9,9 @@ import io.trivet.core.backup.BackupSink;
 import io.trivet.core.backup.FencingFloor;
 import io.trivet.core.backup.PartitionMetadataUpdate;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.sharing.SitePlan;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.upgrade.Release;
@@ -25,7 +28,6 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.UUID;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -38,14 +40,14 @@ public record BackupEndpoints(Backend backend, Scheduler scheduler, NodeState st
 
     /** The backups of one node. Any event loop may use it. */
     public static final class NodeState {
-        private final Semaphore free = new Semaphore(MAX_RUNNING);
+        private final Limit running;
         private volatile long lastSuccessSeconds;
 
+        public NodeState(LimitRegistry limits) {
+            this.running = limits.open(LimitName.HTTP_BACKUPS, MAX_RUNNING);
+        }
+
         public void registerMetrics(TelemetrySource telemetry) {
-            telemetry.gauge(
-                    "backups.running",
-                    "Backups that this node is sending",
-                    () -> MAX_RUNNING - free.availablePermits());
             telemetry.gauge(
                     "backup.last.success.timestamp.seconds",
                     "When a complete backup was last reported to this node; 0 if none since its start",
@@ -64,14 +66,14 @@ public record BackupEndpoints(Backend backend, Scheduler scheduler, NodeState st
                 .put("release", Release.OWN.name());
         Function<BackupSink, BackupDriver> driver = sink -> new BackupDriver(
                 UUID.randomUUID(), prefix, partitions, backend.backups(), sink, scheduler, BackupSettings.DEFAULTS);
-        if (!state.free.tryAcquire()) {
-            throw new ProblemException(
-                    ProblemType.OVERLOADED,
+        if (!state.running.tryTake(1)) {
+            throw ProblemException.overloaded(
+                    state.running.name().label(),
                     "This node is already sending " + MAX_RUNNING + " backups. Retry later, or use another node.");
         }
         Supplier<Future<JsonObject>> sites = () -> SiteAccess.describeBackup(backend, prefix);
         return Future.succeededFuture(ApiResponse.stream(
-                STREAM_TYPE, new BackupStream(header, driver, sites, scheduler, state.free::release)));
+                STREAM_TYPE, new BackupStream(header, driver, sites, scheduler, () -> state.running.release(1))));
     }
 
     /** Only the client knows whether the backup has reached its disk or bucket. */

@@ -1,5 +1,7 @@
 package io.trivet.http.endpoint;
 
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.watch.WatchEvent;
 import io.trivet.core.watch.WatchHub;
 import io.trivet.core.watch.WatchListener;
@@ -28,7 +30,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
     private Optional<HttpServerResponse> response = Optional.empty();
     private Optional<WatchHub.Subscription> subscription = Optional.empty();
     private Runnable abort = () -> {};
-    private long backlogBytes;
+    private Limit backlogBytes;
     private int writtenOfFirst;
     private boolean blocked;
     private boolean ending;
@@ -47,7 +49,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
     public void start(HttpServerResponse httpResponse, Runnable abortConnection) {
         response = Optional.of(httpResponse);
         abort = abortConnection;
-        group.opened(this);
+        backlogBytes = group.opened(this).open(LimitName.HTTP_WATCH_BACKLOG, maxBacklog);
         add(EventEncoder.PREAMBLE);
         write();
     }
@@ -84,7 +86,10 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
         }
         if (event instanceof WatchEvent.End || event instanceof WatchEvent.Unavailable) {
             end(text);
-        } else if (!fits || isBlocked() && backlogBytes + text.length() > maxBacklog + firstLength()) {
+        } else if (!fits) {
+            endEarly(EventEncoder.TOO_SLOW);
+        } else if (isBlocked() && !backlogBytes.hasRoom(text.length() - firstLength())) {
+            backlogBytes.refuse();
             endEarly(EventEncoder.TOO_SLOW);
         } else {
             add(text);
@@ -99,7 +104,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
 
     @Override
     public boolean isWritable() {
-        return response.isPresent() && !ending && !isBlocked() && backlogBytes <= maxBacklog / 4;
+        return response.isPresent() && !ending && !isBlocked() && backlogBytes.used() <= backlogBytes.max() / 4;
     }
 
     /** Returns true while the last write is still pending. The connection counts the bytes of that write. */
@@ -127,7 +132,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
     }
 
     private Buffer nextPiece() {
-        Buffer piece = Buffer.buffer((int) Math.min(PIECE_BYTES, backlogBytes - writtenOfFirst));
+        Buffer piece = Buffer.buffer((int) Math.min(PIECE_BYTES, backlogBytes.used() - writtenOfFirst));
         while (piece.length() < PIECE_BYTES && !backlog.isEmpty()) {
             int length = Math.min(PIECE_BYTES - piece.length(), firstLength() - writtenOfFirst);
             backlog.getFirst().appendTo(piece, writtenOfFirst, writtenOfFirst + length);
@@ -143,7 +148,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
     private void add(EventText text) {
         group.hold(text);
         backlog.add(text);
-        backlogBytes += text.length();
+        backlogBytes.add(text.length());
     }
 
     private void dropBacklog(int keep) {
@@ -154,7 +159,7 @@ final class EventStream implements ApiResponse.StreamedBody, WatchListener {
 
     private void removed(EventText text) {
         group.release(text);
-        backlogBytes -= text.length();
+        backlogBytes.release(text.length());
     }
 
     private void endEarly(EventText last) {

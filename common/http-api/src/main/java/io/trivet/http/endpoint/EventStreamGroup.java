@@ -1,14 +1,17 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.core.Scheduler;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.watch.WatchEvent;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.memory.MemoryBudget.Priority;
 import io.vertx.core.buffer.Buffer;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Shares memory and the event loop among all event streams on that loop. */
@@ -37,7 +40,7 @@ final class EventStreamGroup {
     /** A text that many streams share, or a buffer that many texts share, is counted only once. */
     private final Map<Object, Integer> referenceCounts = new IdentityHashMap<>();
 
-    private final Set<EventStream> open = new LinkedHashSet<>();
+    private final Map<EventStream, LimitRegistry> open = new LinkedHashMap<>();
     private final Set<EventStream> due = new LinkedHashSet<>();
     private boolean roundScheduled;
 
@@ -46,8 +49,9 @@ final class EventStreamGroup {
         this.memory = memory;
     }
 
-    void opened(EventStream stream) {
-        open.add(stream);
+    /** Returns the stream's own scope of limits, which ends with {@link #closed}. */
+    LimitRegistry opened(EventStream stream) {
+        return open.computeIfAbsent(stream, first -> memory.limits().newScope());
     }
 
     /** Sends keep-alive comments at this interval while the stream is open. */
@@ -56,20 +60,21 @@ final class EventStreamGroup {
             if (stream.isWritable()) {
                 stream.onEvent(new WatchEvent.KeepAlive());
             }
-            if (open.contains(stream)) {
+            if (open.containsKey(stream)) {
                 keepAlive(stream, millis);
             }
         });
     }
 
     void closed(EventStream stream) {
-        open.remove(stream);
+        Optional.ofNullable(open.remove(stream)).ifPresent(LimitRegistry::close);
     }
 
     /** Disconnects blocked clients if memory is short. Returns false if the text still does not fit. */
     boolean makeRoomFor(EventText text) {
         if (!fits(text)) {
-            open.stream().filter(EventStream::isBlocked).toList().forEach(EventStream::abort);
+            memory.refuse(Priority.SMALL);
+            open.keySet().stream().filter(EventStream::isBlocked).toList().forEach(EventStream::abort);
         }
         return fits(text);
     }

@@ -21,6 +21,7 @@ import io.trivet.http.service.ListParameters;
 import io.trivet.http.service.PreconditionParser;
 import io.trivet.http.service.QueryWatch;
 import io.trivet.http.service.RequestFieldParser;
+import io.trivet.http.service.RereadLoop;
 import io.trivet.http.service.ResultJson;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
@@ -159,7 +160,7 @@ public final class ListEndpoint implements Route.Endpoint {
             // A folder hides the expiries of its keys. For a stream, the leaders delete expired keys by themselves.
             boolean isStream = !span.delimiter().isEmpty();
             watch(new WatchFilter(span.prefix(), false, isStream), change -> span.contains(change.key()))
-                    .orElseThrow(WatchEndpoint::cannotWatch)
+                    .orElseThrow(() -> RereadLoop.cannotWatch(services.watches()))
                     .whenCovered(span.prefix())
                     .onSuccess(covered -> loop.requestRead());
         }

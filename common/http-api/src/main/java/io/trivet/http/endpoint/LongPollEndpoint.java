@@ -66,8 +66,9 @@ public record LongPollEndpoint(
                 key,
                 service::wallClock,
                 absenceIsChange);
-        WatchHub.Subscription subscription =
-                poll.loop.watch(watchService, caller, key, poll::onEvent).orElseThrow(WatchEndpoint::cannotWatch);
+        WatchHub.Subscription subscription = poll.loop
+                .watch(watchService, caller, key, poll::onEvent)
+                .orElseThrow(() -> RereadLoop.cannotWatch(watchService));
         Future<ApiResponse> response = poll.respondWithin(millis);
         request.disconnected().ifPresent(gone -> gone.onComplete(closed -> poll.timeOut()));
         // The key may change between the first read and the moment the subscription takes effect.

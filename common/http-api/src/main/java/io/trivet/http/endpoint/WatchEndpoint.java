@@ -15,6 +15,7 @@ import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.Route.Endpoint;
 import io.trivet.http.service.ListParameters;
 import io.trivet.http.service.RequestFieldParser;
+import io.trivet.http.service.RereadLoop;
 import io.trivet.memory.MemoryBudget;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -49,7 +50,7 @@ public final class WatchEndpoint implements Endpoint {
         EventStream stream = new EventStream(encoder, streams, watchService.backlogBytes());
         stream.subscribed(watchService
                 .watch(request.caller().user().name(), filter, since(request), stream)
-                .orElseThrow(WatchEndpoint::cannotWatch));
+                .orElseThrow(() -> RereadLoop.cannotWatch(watchService)));
         heartbeat.ifPresent(millis -> streams.keepAlive(stream, millis));
         return Future.succeededFuture(ApiResponse.stream(EVENT_STREAM, stream));
     }
@@ -73,12 +74,5 @@ public final class WatchEndpoint implements Endpoint {
     private static ProblemException invalidEventId() {
         return malformedParameter(
                 "The event id is not valid. Send the last id unchanged, or omit it to watch from now on.");
-    }
-
-    static ProblemException cannotWatch() {
-        return new ProblemException(
-                ProblemType.OVERLOADED,
-                "Your user holds its whole share of this node's MAX_WATCHERS, or the node has not joined the"
-                        + " cluster yet. Close some watches, retry later, or use another node.");
     }
 }

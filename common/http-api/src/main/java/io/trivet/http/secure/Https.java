@@ -7,6 +7,8 @@ import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.settings.HttpsSettings;
 import io.trivet.telemetry.Metrics;
 import io.trivet.tls.ReloadingTls;
@@ -54,20 +56,24 @@ public final class Https {
      * @param handshakeBytes the memory for all unfinished handshakes
      * @param loops the number of event loops that share this memory
      */
-    public Https(HttpsSettings settings, long handshakeBytes, Duration handshakeTimeout, int loops) {
+    public Https(
+            HttpsSettings settings, long handshakeBytes, Duration handshakeTimeout, LimitRegistry limits, int loops) {
         this.settings = settings;
         this.certificates = ReloadingTls.load(files(settings), credentials -> {
             requireServerCertificate(credentials);
             engines = enginesFor(credentials, settings);
         });
         this.otherNodes = TrustOptions.wrap(certificates.otherNodeTrustManager());
-        this.newHandshakes = () -> new PendingHandshakes(handshakeBytes, handshakeTimeout, loops);
+        this.newHandshakes = () -> new PendingHandshakes(
+                limits.open(LimitName.CLIENT_HANDSHAKES, handshakeBytes / loops), handshakeTimeout, loops);
     }
 
     /** Reads the certificates on a worker thread, and follows their files until the calling verticle is undeployed. */
-    public static Future<Https> start(Vertx vertx, HttpsSettings settings, Metrics metrics, int loops) {
+    public static Future<Https> start(
+            Vertx vertx, HttpsSettings settings, Metrics metrics, LimitRegistry limits, int loops) {
         long handshakeBytes = Runtime.getRuntime().maxMemory() / HEAP_DIVISOR;
-        return vertx.executeBlocking(() -> new Https(settings, handshakeBytes, TlsPolicy.HANDSHAKE_TIMEOUT, loops))
+        return vertx.executeBlocking(
+                        () -> new Https(settings, handshakeBytes, TlsPolicy.HANDSHAKE_TIMEOUT, limits, loops))
                 .map(https -> {
                     https.certificates.watch(vertx).registerMetrics(metrics);
                     metrics.functionCounter(

@@ -1,6 +1,7 @@
 package io.trivet.http.secure;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.trivet.core.limit.Limit;
 import io.trivet.tls.HandshakeLimit;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -39,10 +40,10 @@ final class PendingHandshakes {
 
     private record Step(HttpsHandshake handshake, Runnable task) {}
 
-    /** @param loops the number of event loops that divide {@code totalBytes} and half of the cores among them */
-    PendingHandshakes(long totalBytes, Duration timeout, int loops) {
+    /** @param loops the number of event loops that divide half of the cores among them */
+    PendingHandshakes(Limit bytes, Duration timeout, int loops) {
         int threadCount = Math.max(1, Runtime.getRuntime().availableProcessors() / 2 / loops);
-        this.memory = new HandshakeLimit<>(totalBytes / loops, HandshakeLimit.Weight.COST_TIMES_AGE);
+        this.memory = new HandshakeLimit<>(bytes, HandshakeLimit.Weight.COST_TIMES_AGE);
         this.timeout = timeout;
         this.maxRunning = STEPS_PER_THREAD * threadCount;
         this.threads = new ThreadPoolExecutor(

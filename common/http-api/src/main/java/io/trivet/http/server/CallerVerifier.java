@@ -93,8 +93,7 @@ record CallerVerifier(Vertx vertx, Authenticator authenticator, CredentialsReade
                             + " Nothing was changed. Use another node, or see /health/ready."));
         }
         LOG.debug("cannot verify a token", cause);
-        return Future.failedFuture(new ProblemException(
-                ProblemType.UNAVAILABLE,
-                "This node cannot verify the token at the moment. Nothing was changed. Retry later."));
+        return Future.failedFuture(ProblemException.unavailable(
+                cause, "This node cannot verify the token at the moment. Nothing was changed. Retry later."));
     }
 }

@@ -1,6 +1,7 @@
 package io.trivet.http.server;
 
 import io.trivet.auth.Privilege;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.routing.RequestTimeline;
 import io.trivet.http.backend.FinishedRequest;
 import io.trivet.http.connection.ClientConnection;
@@ -148,10 +149,11 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
             caller = Optional.of(identified);
             timeline = identified.timeline();
             audit.ifPresent(entry -> entry.setCaller(identified));
-            if (!connection.trust(identified.user().name())) {
+            Optional<LimitName> refusal = connection.trust(identified.user().name());
+            if (refusal.isPresent()) {
                 connection.closeAfterResponse();
-                throw new ProblemException(
-                        ProblemType.OVERLOADED,
+                throw ProblemException.overloaded(
+                        refusal.get().label(),
                         "Your user holds its whole share of this node's connections. Nothing was changed."
                                 + " Close some connections, or use another node.");
             }

@@ -1,10 +1,14 @@
 package io.trivet.http.server;
 
+import io.trivet.core.limit.LimitName;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An error that is sent to the client as {@code application/problem+json} (RFC 9457). It has no stack trace, so
@@ -12,6 +16,14 @@ import java.util.Optional;
  */
 public final class ProblemException extends RuntimeException {
     private static final String RETRY_AFTER_SECONDS = "1";
+
+    /** One instance for each limit, because an overloaded node has no time to encode the same text again. */
+    private static final Map<LimitName, ProblemException> NODE_OVERLOADED = Stream.of(LimitName.values())
+            .collect(Collectors.toUnmodifiableMap(
+                    name -> name,
+                    name -> overloaded(
+                            name.label(),
+                            "This node is overloaded. Nothing was changed. Retry in a second, or use another node.")));
 
     private final ProblemType type;
     private final List<ApiResponse.Header> headers;
@@ -42,6 +54,17 @@ public final class ProblemException extends RuntimeException {
     public static ProblemException overloaded(String limit, String detail) {
         return new ProblemException(ProblemType.OVERLOADED, "The limit '" + limit + "' is reached. " + detail)
                 .withField("limit", limit);
+    }
+
+    public static ProblemException nodeOverloaded(LimitName limit) {
+        return NODE_OVERLOADED.get(limit);
+    }
+
+    /** Returns a 503, which names a limit if the cause does. */
+    public static ProblemException unavailable(Throwable cause, String detail) {
+        return LimitName.causeOf(cause)
+                .map(limit -> overloaded(limit.label(), detail))
+                .orElseGet(() -> new ProblemException(ProblemType.UNAVAILABLE, detail));
     }
 
     public static boolean hasType(Throwable failure, ProblemType type) {

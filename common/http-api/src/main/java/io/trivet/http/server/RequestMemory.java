@@ -5,7 +5,6 @@ import io.trivet.http.connection.ConnectionBudget;
 import io.trivet.memory.FairShare;
 import io.trivet.memory.MemoryBudget;
 import io.trivet.memory.MemoryBudget.Priority;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Limits the memory of the requests that a node is working on, and decides whether a body fits. Bytes that wait for a
@@ -21,14 +20,8 @@ public final class RequestMemory {
     /** Requests above this size are bulk work, which has a lower priority than single values. */
     private static final int BULK_BYTES = 3 << 20;
 
-    /** One instance, because an overloaded node has no time to encode the same text again. */
-    private static final ProblemException OVERLOADED = new ProblemException(
-            ProblemType.OVERLOADED,
-            "This node is overloaded. Nothing was changed. Retry in a second, or use another node.");
-
     private final MemoryBudget memory;
     private final ConnectionBudget connections;
-    private final AtomicLong refused = new AtomicLong();
 
     public RequestMemory(MemoryBudget memory, ConnectionBudget connections) {
         this.memory = memory;
@@ -39,18 +32,9 @@ public final class RequestMemory {
         return memory.used();
     }
 
-    public long refused() {
-        return refused.get();
-    }
-
     /** Returns a ticket that counts towards no user's share, unless {@link Ticket#chargeTo} names a user. */
     public Ticket newTicket() {
         return new Ticket();
-    }
-
-    public ProblemException overloaded() {
-        refused.incrementAndGet();
-        return OVERLOADED;
     }
 
     /** The memory that one request holds. Use it only on the request's event loop. */
@@ -70,9 +54,19 @@ public final class RequestMemory {
 
         /** Throws if a request that holds {@code held} bytes may not grow by {@code more}. */
         void checkRoom(long held, long more) {
-            if (!fits(held, more, held + more > BULK_BYTES ? Priority.BULK : Priority.NEW_REQUEST)) {
-                throw overloaded();
+            Priority priority = held + more > BULK_BYTES ? Priority.BULK : Priority.NEW_REQUEST;
+            if (!fits(held, more, priority)) {
+                throw refuse(held, more, priority);
             }
+        }
+
+        /** Counts the refusal of bytes that do not fit, for the limit that is to blame. */
+        private ProblemException refuse(long held, long more, Priority priorityIfLarge) {
+            Priority priority = held + more > KeyState.Content.LARGE_BYTES ? priorityIfLarge : Priority.SMALL;
+            return ProblemException.nodeOverloaded(
+                    priority != Priority.SMALL && memory.hasRoom(more, priority)
+                            ? connections.share().limit().refuse()
+                            : memory.refuse(priority));
         }
 
         /**
@@ -97,6 +91,11 @@ public final class RequestMemory {
             return fits(heldBytes, more, Priority.RESPONSE);
         }
 
+        /** Call this after {@link #hasRoomForResponse} has returned false. */
+        public ProblemException refuseResponse(long more) {
+            return refuse(heldBytes, more, Priority.RESPONSE);
+        }
+
         /** Reserves memory for incoming data, or throws. */
         public void reserve(long more) {
             checkRoom(heldBytes, more);
@@ -106,7 +105,7 @@ public final class RequestMemory {
         /** Reserves memory for a response, or throws. */
         public void reserveResponse(long more) {
             if (!hasRoomForResponse(more)) {
-                throw overloaded();
+                throw refuseResponse(more);
             }
             resize(heldBytes + more);
         }

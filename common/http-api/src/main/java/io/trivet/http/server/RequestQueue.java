@@ -3,6 +3,9 @@ package io.trivet.http.server;
 import io.trivet.core.Scheduler;
 import io.trivet.core.StartLoop;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.memory.FairShare;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -15,7 +18,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Starts the {@link Work} of one event loop, as far as there is room for its weight. The rest waits. Users take turns
@@ -58,7 +60,7 @@ public final class RequestQueue {
     private final Scheduler scheduler;
     private final AdaptiveRequestLimit limit;
     private final Size maxSize;
-    private final Supplier<ProblemException> overloaded;
+    private final Limit running;
     private final Map<FlowName, Flow> flows = new HashMap<>();
     private final TreeSet<Flow> nextFlows =
             new TreeSet<>(Comparator.<Flow>comparingDouble(flow -> flow.served).thenComparingLong(flow -> flow.number));
@@ -77,7 +79,7 @@ public final class RequestQueue {
     private long countedBytes;
     private int countedOperations;
     private int waiting;
-    private int running;
+
     private boolean wakeScheduled;
 
     /** The most requests that may run, and their values' bytes. The most that may wait, and their memory. */
@@ -205,7 +207,7 @@ public final class RequestQueue {
         public void leave() {
             if (isRunning) {
                 isRunning = false;
-                running--;
+                running.release(1);
                 stopCounting();
                 startWaiting();
             }
@@ -231,23 +233,24 @@ public final class RequestQueue {
         }
     }
 
+    /** @param name the name of the limit on running work */
     public RequestQueue(
-            Scheduler scheduler, Size maxSize, BooleanSupplier hasSeveralUsers, Supplier<ProblemException> overloaded) {
+            Scheduler scheduler, LimitRegistry limits, LimitName name, Size maxSize, BooleanSupplier hasSeveralUsers) {
         this.scheduler = scheduler;
-        this.limit = new AdaptiveRequestLimit(maxSize.running, this::isShared);
+        this.running = limits.open(name, maxSize.running);
+        this.limit = new AdaptiveRequestLimit((int) running.max(), this::isShared);
         this.maxSize = maxSize;
-        this.overloaded = overloaded;
-        this.places = new FairShare(maxSize.waitingBytes, () -> true);
+        this.places = new FairShare(limits.open(LimitName.HTTP_QUEUE, maxSize.waitingBytes), () -> true);
         this.reservedPlaces = new EnumMap<>(Work.Kind.class);
-        reservedPlaces.put(Work.Kind.RENEWAL, new FairShare(RESERVED_FOR_RENEWALS, hasSeveralUsers));
-        reservedPlaces.put(Work.Kind.RENEWAL_BATCH, new FairShare(RESERVED_FOR_BATCHES, hasSeveralUsers));
+        reservedPlaces.put(
+                Work.Kind.RENEWAL,
+                new FairShare(limits.open(LimitName.HTTP_RENEWALS, RESERVED_FOR_RENEWALS), hasSeveralUsers));
+        reservedPlaces.put(
+                Work.Kind.RENEWAL_BATCH,
+                new FairShare(limits.open(LimitName.HTTP_RENEWAL_BATCHES, RESERVED_FOR_BATCHES), hasSeveralUsers));
     }
 
-    /** Another thread may see an older value, as with {@link #waiting} and {@link #limit}. */
-    public int running() {
-        return running;
-    }
-
+    /** Another thread may see an older value, as with {@link #limit}. */
     public int waiting() {
         return waiting;
     }
@@ -278,7 +281,7 @@ public final class RequestQueue {
     private <T> Future<T> start(Turn turn, Function<Turn, Future<T>> call) {
         turn.startedAt = scheduler.nowMillis();
         turn.isRunning = true;
-        running++;
+        running.add(1);
         counted.add(turn);
         countedOperations += turn.operations;
         countedBytes += turn.work.bytes;
@@ -299,7 +302,9 @@ public final class RequestQueue {
         boolean floods = scheduler.nowMillis() < flow.floodEnd && flow.turns.size() >= MAX_WAITING_IN_FLOOD;
         if (floods || bytes > 0 && !places.tryTake(turn.name().text(), bytes)) {
             flow.floodEnd = scheduler.nowMillis() + FLOOD_MILLIS;
-            return Future.failedFuture(overloaded.get());
+            // The share has counted its own refusal.
+            return Future.failedFuture(
+                    ProblemException.nodeOverloaded(floods ? places.limit().refuse() : LimitName.HTTP_QUEUE));
         }
         turn.dequeued = Promise.promise();
         flow.turns.add(turn);
@@ -316,7 +321,7 @@ public final class RequestQueue {
         long bytes = BYTES_PER_REQUEST + Math.min(work.heldBytes, KeyState.Content.LARGE_BYTES);
         return work.kind == Work.Kind.LONG_POLL
                 ? 0
-                : Math.max(bytes, maxSize.waitingBytes / Math.max(1, maxSize.waiting));
+                : Math.max(bytes, places.limit().max() / Math.max(1, maxSize.waiting));
     }
 
     private void dequeue(Flow flow, Turn turn, boolean mayStart) {
@@ -327,7 +332,7 @@ public final class RequestQueue {
         if (mayStart) {
             turn.dequeued.complete();
         } else {
-            turn.dequeued.fail(overloaded.get());
+            turn.dequeued.fail(ProblemException.nodeOverloaded(running.refuse()));
         }
     }
 
@@ -338,7 +343,7 @@ public final class RequestQueue {
 
     /** The last work may exceed the capacity. Otherwise heavy work would never fit. */
     private boolean hasRoom() {
-        return weight(countedOperations, countedBytes) < 1 && running < maxSize.running;
+        return weight(countedOperations, countedBytes) < 1 && running.hasRoom(1);
     }
 
     private void startWaiting() {

@@ -361,7 +361,7 @@ public final class ClusterCalls {
     private <T> Future<T> transfer(
             Caller caller, Work work, int responseBytes, long deadline, Function<Turn, Future<T>> call) {
         if (responseBytes > 0 && !memory.newTicket().chargeTo(caller).hasRoomForResponse(responseBytes)) {
-            return Future.failedFuture(memory.overloaded());
+            return Future.failedFuture(memory.newTicket().refuseResponse(responseBytes));
         }
         // A turn in the bulk queue is kept. It limits how much of that work can crowd into this queue.
         if (caller.turn().isIn(queues.requests)) {

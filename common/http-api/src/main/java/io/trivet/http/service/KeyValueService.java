@@ -10,6 +10,7 @@ import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.listing.KeyListing.Query;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
@@ -42,20 +43,21 @@ public final class KeyValueService {
     private final OutcomeMapper outcomes;
     private final WorkerStorageReader storage;
 
-    public KeyValueService(Backend backend, ClusterCalls calls, HttpApiSettings settings) {
-        this(backend, calls, calls::submit, settings);
+    public KeyValueService(Backend backend, ClusterCalls calls, HttpApiSettings settings, LimitRegistry limits) {
+        this(backend, calls, calls::submit, settings, new OutcomeMapper(backend.cluster(), limits));
     }
 
     private KeyValueService(
             Backend backend,
             ClusterCalls calls,
             BiFunction<Caller, GatewayRequest, Future<GatewayResult>> operations,
-            HttpApiSettings settings) {
+            HttpApiSettings settings,
+            OutcomeMapper outcomes) {
         this.calls = calls;
         this.operations = operations;
         this.backend = backend;
         this.settings = settings;
-        this.outcomes = new OutcomeMapper(backend.cluster());
+        this.outcomes = outcomes;
         this.storage = new WorkerStorageReader(backend, calls);
     }
 
@@ -75,7 +77,7 @@ public final class KeyValueService {
 
     /** Returns a service for one request, whose operations take this way instead. */
     public KeyValueService through(Backend.Operations other) {
-        return new KeyValueService(backend, calls, (caller, operation) -> other.submit(operation), settings);
+        return new KeyValueService(backend, calls, (caller, operation) -> other.submit(operation), settings, outcomes);
     }
 
     public ClusterCalls calls() {

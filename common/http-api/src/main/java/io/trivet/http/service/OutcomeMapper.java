@@ -3,6 +3,10 @@ package io.trivet.http.service;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.WriteReply;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
+import io.trivet.core.lock.LockCodec;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.routing.GatewayResult.NotApplied;
 import io.trivet.core.routing.GatewayResult.Served;
@@ -39,9 +43,11 @@ public final class OutcomeMapper {
             "This node cannot reach a majority of the key's replicas, or their databases are down.";
 
     private final ClusterInfo cluster;
+    private final Limit lockSize;
 
-    OutcomeMapper(ClusterInfo cluster) {
+    OutcomeMapper(ClusterInfo cluster, LimitRegistry limits) {
         this.cluster = cluster;
+        this.lockSize = limits.open(LimitName.LOCK_SIZE, LockCodec.MAX_BYTES);
     }
 
     /** Throws a {@link ProblemException} unless the write was applied. */
@@ -85,8 +91,8 @@ public final class OutcomeMapper {
     public static <T> Future<T> mapUnavailable(Throwable failure) {
         return Future.failedFuture(
                 failure instanceof UnavailableException
-                        ? new ProblemException(
-                                ProblemType.UNAVAILABLE, failure.getMessage() + " Retry in a moment." + SEE_CLUSTER)
+                        ? ProblemException.unavailable(
+                                failure, failure.getMessage() + " Retry in a moment." + SEE_CLUSTER)
                         : failure);
     }
 
@@ -98,7 +104,7 @@ public final class OutcomeMapper {
         return problem.withHeader(ApiHeaders.OPERATION, id.toString());
     }
 
-    private static ProblemException declined(Action action, WriteReply reply) {
+    private ProblemException declined(Action action, WriteReply reply) {
         return switch (reply.kind()) {
             case ABSENT ->
                 new ProblemException(ProblemType.NO_SUCH_KEY, "The key does not exist. Nothing was changed.");
@@ -128,8 +134,8 @@ public final class OutcomeMapper {
                         ProblemType.LOCK_TIMEOUT,
                         "The lock was not acquired in time, because others hold it or wait for it.");
             case LOCK_FULL ->
-                new ProblemException(
-                        ProblemType.OVERLOADED,
+                ProblemException.overloaded(
+                        lockSize.refuse().label(),
                         "The lock has too many holders and waiters. Nothing was changed. Retry in a second.");
             case NO_SUCH_LEASE ->
                 new ProblemException(

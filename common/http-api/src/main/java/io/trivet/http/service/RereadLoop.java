@@ -2,11 +2,14 @@ package io.trivet.http.service;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.watch.WatchFilter;
 import io.trivet.core.watch.WatchHub;
 import io.trivet.core.watch.WatchListener;
 import io.trivet.http.backend.WatchService;
 import io.trivet.http.server.Caller;
+import io.trivet.http.server.ProblemException;
+import io.trivet.http.server.ProblemType;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +51,18 @@ public final class RereadLoop {
                 watches.watch(caller.user().name(), filter, Optional.empty(), listener);
         subscription.ifPresent(subscriptions::add);
         return subscription;
+    }
+
+    /** Explains why {@link WatchService#watch} has returned empty. */
+    public static ProblemException cannotWatch(WatchService watches) {
+        return watches.hub().acceptsWatchers()
+                ? ProblemException.overloaded(
+                        LimitName.HTTP_WATCHERS.label(),
+                        "Your user holds its whole share of this node's MAX_WATCHERS."
+                                + " Close some watches, retry later, or use another node.")
+                : new ProblemException(
+                        ProblemType.UNAVAILABLE,
+                        "This node is stopping, or has not joined the cluster yet. Use another node.");
     }
 
     public void requestRead() {

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.NetUtil;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
+import io.trivet.fixture.LimitAssertions;
 import io.trivet.http.backend.HttpApiSettings.Capacity;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,11 +22,16 @@ import org.junit.jupiter.api.Test;
 class ConnectionLimiterTest {
     private static final long AFTER_GRACE = 2 * ConnectionLimiter.GRACE_NANOS;
 
-    private final ConnectionLimiter limiter = new ConnectionLimiter(new Capacity(1, 1, 6), () -> true);
+    private final LimitRegistry limits = LimitRegistry.unread();
+    private final ConnectionLimiter limiter = new ConnectionLimiter(limits, new Capacity(1, 1, 6), () -> true);
     private final long start = System.nanoTime();
 
     private Optional<ConnectionAccount> admit(ConnectionAccount account, String ip, long nowNanos) {
         return limiter.admit(account, NetUtil.createInetAddressFromIpAddressString(ip), nowNanos);
+    }
+
+    private boolean claim(ConnectionAccount account, String user) {
+        return limiter.claim(account, user).isEmpty();
     }
 
     private static ConnectionAccount newAccount() {
@@ -50,29 +58,34 @@ class ConnectionLimiterTest {
 
     @Test
     void aClosedConnectionMakesRoomForItsAddress() {
-        limiter.release(admitUpToTen("192.0.2.1").get(0));
-        assertEquals(1, admitUpToTen("192.0.2.1").size());
+        List<ConnectionAccount> open = admitUpToTen("192.0.2.1");
+        limiter.release(open.get(0));
+        open.addAll(admitUpToTen("192.0.2.1"));
+        assertEquals(4, open.size());
+
+        open.forEach(limiter::release);
+        LimitAssertions.assertReachedAndLeft(limits, LimitName.CONNECTIONS_PER_ADDRESS);
     }
 
     @Test
     void theUsersBehindOneAddressShareItsLimit() {
         List<ConnectionAccount> open = admitUpToTen("192.0.2.1");
 
-        assertEquals(2, open.stream().filter(each -> limiter.claim(each, "ann")).count());
-        assertTrue(limiter.claim(open.get(2), "bob"));
+        assertEquals(2, open.stream().filter(each -> claim(each, "ann")).count());
+        assertTrue(claim(open.get(2), "bob"));
     }
 
     @Test
     void aConnectionCountsOnlyForItsLatestUser() {
         List<ConnectionAccount> open = admitUpToTen("192.0.2.1");
         open.forEach(each -> limiter.claim(each, "ann"));
-        assertTrue(limiter.claim(open.get(2), "bob"));
+        assertTrue(claim(open.get(2), "bob"));
         assertEquals(Map.of("ann", 2L, "bob", 1L), limiter.share().byUser());
 
-        assertFalse(limiter.claim(open.get(2), "ann"));
+        assertFalse(claim(open.get(2), "ann"));
         limiter.release(open.get(2));
         limiter.release(open.get(1));
-        assertFalse(limiter.claim(open.get(1), "bob"));
+        assertFalse(claim(open.get(1), "bob"));
         assertEquals(Map.of("ann", 1L), limiter.share().byUser());
     }
 
@@ -99,16 +112,16 @@ class ConnectionLimiterTest {
     void aNewcomerReplacesAnOldStrangerButOnlyLoopbackReplacesAUser() {
         List<ConnectionAccount> open = admitUpToTen("192.0.2.1");
         open.addAll(admitUpToTen("192.0.2.2"));
-        IntStream.range(0, 5).forEach(i -> assertTrue(limiter.claim(open.get(i), "user" + i)));
+        IntStream.range(0, 5).forEach(i -> assertTrue(claim(open.get(i), "user" + i)));
         ConnectionAccount user = newAccount();
         ConnectionAccount late = newAccount();
         long later = System.nanoTime() + AFTER_GRACE;
 
         assertEquals(Optional.of(late), admit(late, "192.0.2.1", later), "a full address replaces only its own");
         assertEquals(Optional.of(open.get(5)), admit(user, "192.0.2.3", later));
-        assertTrue(limiter.claim(user, "bob"));
+        assertTrue(claim(user, "bob"));
         assertEquals(Optional.of(late), admit(late, "192.0.2.3", later));
         assertTrue(open.contains(admit(late, "127.0.0.1", later).orElseThrow()));
-        assertEquals(6, limiter.open());
+        assertEquals(6, limiter.share().limit().used());
     }
 }

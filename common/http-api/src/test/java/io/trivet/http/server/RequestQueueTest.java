@@ -12,6 +12,9 @@ import io.trivet.auth.Privilege;
 import io.trivet.auth.User;
 import io.trivet.auth.UserRole;
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.http.server.RequestQueue.Work;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -31,8 +34,9 @@ class RequestQueueTest {
     private static final int WINDOW_BYTES = 1 << 20;
     private static final Work KEY = new Work(Work.Kind.ORDINARY, 1, 0, 0);
     private static final Work HEAVY = new Work(Work.Kind.ORDINARY, 2 * LIMIT, 0, 0);
-    private static final ProblemException OVERLOADED = new ProblemException(ProblemType.OVERLOADED, "overloaded");
+    private static final ProblemException QUEUE_FULL = ProblemException.nodeOverloaded(LimitName.HTTP_QUEUE);
 
+    private final LimitRegistry limits = LimitRegistry.unread();
     private final ManualScheduler scheduler = new ManualScheduler();
     private final List<String> started = new ArrayList<>();
     private final List<Promise<Void>> results = new ArrayList<>();
@@ -45,9 +49,14 @@ class RequestQueueTest {
         long bytes = 2L * places * RequestQueue.BYTES_PER_REQUEST;
         return new RequestQueue(
                 scheduler,
+                limits,
+                LimitName.HTTP_REQUESTS,
                 new RequestQueue.Size(4 * LIMIT, WINDOW_BYTES, places, bytes),
-                () -> hasSeveralUsers,
-                () -> OVERLOADED);
+                () -> hasSeveralUsers);
+    }
+
+    private long running() {
+        return limits.named(LimitName.HTTP_REQUESTS).mapToLong(Limit::used).sum();
     }
 
     private Caller request(String name) {
@@ -132,7 +141,7 @@ class RequestQueueTest {
     void aFloodLeavesAPlaceAndTheNextTurnToAnotherUser() {
         takeAllSlots();
         IntStream.range(0, 2 * PLACES).forEach(i -> submit("ann", KEY));
-        assertSame(OVERLOADED, submit("ann", KEY).cause());
+        assertSame(QUEUE_FULL, submit("ann", KEY).cause());
         results.get(0).complete();
 
         submit("bob", KEY);
@@ -163,7 +172,7 @@ class RequestQueueTest {
         assertFalse(hurried.isComplete());
         scheduler.advance(150);
 
-        assertSame(OVERLOADED, hurried.cause());
+        assertSame(ProblemException.nodeOverloaded(LimitName.HTTP_REQUESTS), hurried.cause());
         assertFalse(patient.isComplete());
         assertEquals(0, started.size());
     }
@@ -183,7 +192,7 @@ class RequestQueueTest {
         Work large = new Work(Work.Kind.ORDINARY, 1, 0, PLACES * RequestQueue.BYTES_PER_REQUEST);
 
         assertFalse(submit("ann", large).isComplete());
-        assertSame(OVERLOADED, submit("bob", large).cause());
+        assertSame(QUEUE_FULL, submit("bob", large).cause());
     }
 
     @Test
@@ -213,7 +222,7 @@ class RequestQueueTest {
         results.get(0).complete();
 
         assertEquals(List.of("ann", "bob"), started);
-        assertEquals(1, queue.running());
+        assertEquals(1, running());
     }
 
     @Test
@@ -222,7 +231,7 @@ class RequestQueueTest {
         takeAllSlots();
         IntStream.range(0, 2 * RequestQueue.MAX_WAITING_IN_FLOOD).forEach(i -> submit("ann", KEY));
         IntStream.range(0, LIMIT).forEach(i -> results.get(i).complete());
-        assertSame(OVERLOADED, submit("ann", KEY).cause());
+        assertSame(QUEUE_FULL, submit("ann", KEY).cause());
 
         scheduler.advance(RequestQueue.FLOOD_MILLIS);
 
@@ -238,7 +247,7 @@ class RequestQueueTest {
         results.get(0).complete();
 
         assertEquals(0, started.size());
-        assertEquals(LIMIT - 1, queue.running());
+        assertEquals(LIMIT - 1, running());
     }
 
     @Test
