@@ -106,8 +106,9 @@ final class AcquireRequest {
 
     /** If this write fails, the waiter misses its turn, or the lease expires. */
     private void abandon(long fencingNumber) {
-        submit(new Action.Abandon(leaseId(), fencingNumber), Optional.empty());
+        // The request ends first, so that the change of the lock cannot make it ask again.
         result.fail(new ProblemException(ProblemType.LOCK_TIMEOUT, "The client has disconnected."));
+        submit(new Action.Abandon(leaseId(), fencingNumber), Optional.empty());
     }
 
     /** The waiter keeps its place, because its client may ask another node. */
