@@ -1,8 +1,10 @@
 package io.trivet.consul;
 
+import io.trivet.api.impl.KeyHash;
 import io.trivet.auth.Privilege;
 import io.trivet.auth.User;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
@@ -10,14 +12,16 @@ import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The record of a session. Its fields are those that clients see, and the owner. */
 record ConsulSession(ListedKey stored, JsonObject fields) {
-    static final Bytes PREFIX = keyOf("");
+    static final Bytes PREFIX = ClusterAccess.recordKey("sessions/");
     static final String OWNER = "Owner";
 
     /** The media type of a record whose session has ended. */
@@ -25,6 +29,9 @@ record ConsulSession(ListedKey stored, JsonObject fields) {
 
     /** A record outlives its session by this time, which exceeds each lock delay and each request (S1). */
     static final long KEPT_MILLIS = 90_000;
+
+    /** An ID starts with a hash of its owner and one random digit. So each user has 16 groups of sessions (S10). */
+    private static final int GROUP_CHARS = 8;
 
     private static final long MAX_LOCK_DELAY_MILLIS = 60_000;
     private static final Pattern DEFAULT_CHECKS = Pattern.compile("\\[\\s*\"serfHealth\"\\s*]");
@@ -62,8 +69,22 @@ record ConsulSession(ListedKey stored, JsonObject fields) {
         return ConsulFields.duration("LockDelay", withUnit.orElseGet(() -> given.text("LockDelay", "15s")));
     }
 
+    static String newId(String owner) {
+        String hash = HexFormat.of().toHexDigits(KeyHash.hash(Bytes.utf8(owner).array()));
+        return hash.substring(0, GROUP_CHARS - 1) + UUID.randomUUID().toString().substring(GROUP_CHARS - 1);
+    }
+
     static Bytes keyOf(String id) {
-        return ClusterAccess.recordKey("sessions/" + id);
+        return ClusterAccess.recordKey(folderOf(id) + id);
+    }
+
+    static KeySpan groupOf(String id) {
+        return KeySpan.of(ClusterAccess.recordKey(folderOf(id)), Bytes.EMPTY);
+    }
+
+    /** A forged holder may have an ID of any length. */
+    private static String folderOf(String id) {
+        return "sessions/@" + id.substring(0, Math.min(id.length(), GROUP_CHARS)) + "/";
     }
 
     static ConsulSession of(ListedKey stored) {

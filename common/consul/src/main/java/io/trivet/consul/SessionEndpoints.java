@@ -15,7 +15,6 @@ import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -24,16 +23,25 @@ record SessionEndpoints(HttpApi.Services services) {
     private static final ProblemException GONE =
             new ProblemException(ProblemType.NO_SUCH_LEASE, "The session has ended. Create a new session.");
 
+    private static final int SESSIONS_PER_GROUP = 625;
+    private static final ProblemException TOO_MANY = new ProblemException(
+            ProblemType.LIMIT_EXCEEDED,
+            "You have reached the limit of about 10,000 sessions for each user. Nothing was changed."
+                    + " Destroy sessions. They stop counting 90 s later.");
+
     Future<ApiResponse> create(ApiRequest request) {
         ClusterAccess cluster = admit(request);
-        String id = UUID.randomUUID().toString();
+        String id = ConsulSession.newId(request.caller().user().name());
         JsonObject fields = ConsulSession.parseFields(request.body())
                 .put("ID", id)
                 .put("Node", services.backend().cluster().self().node().name())
                 .put(ConsulSession.OWNER, request.caller().user().name());
         Action put = new Action.Put(Bytes.utf8(fields.encode()), ApiResponse.JSON, ConsulSession.ttlMillis(fields));
         audit(request, id, put);
-        return cluster.write(ConsulSession.keyOf(id), put, Precondition.NONE)
+        return cluster.page(ConsulSession.groupOf(id), Bytes.EMPTY, false)
+                .compose(group -> group.items().size() < SESSIONS_PER_GROUP
+                        ? cluster.write(ConsulSession.keyOf(id), put, Precondition.NONE)
+                        : Future.failedFuture(TOO_MANY))
                 .map(written -> ConsulDialect.json(200, JsonObject.of("ID", id)));
     }
 

@@ -70,7 +70,7 @@ final class ConsulBlockingQueryTest extends ConsulFixture {
         server.leaders.hasLeader = partition -> false;
         String id = session("delete", 0);
         int holderPartition = partitionOf(server.workers.states.keySet().stream()
-                .filter(stored -> stored.text().endsWith("sessions/" + id))
+                .filter(stored -> stored.text().endsWith("/" + id))
                 .findFirst()
                 .orElseThrow());
         String key = Stream.iterate("k", name -> name + "k")

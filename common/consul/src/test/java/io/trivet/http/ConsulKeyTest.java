@@ -95,7 +95,7 @@ final class ConsulKeyTest extends ConsulFixture {
             return Future.succeededFuture();
         };
         assertThrows(IOException.class, () -> getStreamed("kv/k?keys&token=operator"));
-        assertEquals(6, server.backend.pages.get(), "a small query and five pages");
+        assertEquals(7, server.backend.pages.get(), "the count of the sessions, a small query and five pages");
     }
 
     private List<String> storeMoreNamesThanOneResultHolds() {

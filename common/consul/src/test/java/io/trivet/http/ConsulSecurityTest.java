@@ -103,7 +103,7 @@ final class ConsulSecurityTest extends ConsulFixture {
         server.run(() -> {});
         assertEquals(List.of(Bytes.utf8("k")), watched);
 
-        String record = "%FF/consul/sessions/" + id;
+        String record = "%FF/consul/sessions/@" + id.substring(0, 8) + "/" + id;
         assertTrue(server.workers.states.containsKey(
                 Bytes.of(StrictDecoding.percentDecode(record).orElseThrow())));
         for (String path : List.of("/v1/kv/", "/kv/", "/api/kv/")) {

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.auth.SampleUsers;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.link.SiteRecords;
@@ -13,6 +16,7 @@ import io.trivet.core.sharing.SitePlan;
 import io.trivet.fixture.Waits;
 import io.trivet.http.backend.FinishedRequest;
 import io.trivet.http.backend.HttpApiSettings;
+import io.trivet.http.server.StrictDecoding;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
@@ -28,6 +32,23 @@ final class ConsulSessionTest extends ConsulFixture {
         server.backend.onFinished = finished::tryComplete;
         session("release", 0);
         assertEquals(List.of(), Waits.await(finished.future()).keys());
+    }
+
+    /** S10 */
+    @Test
+    void aUserWithTooManySessionsGetsNoMoreUntilTheirRecordsExpire() {
+        String id = session("release", 0);
+        KeyState stored = server.workers.states.values().iterator().next();
+        for (int number = 0; number < 10_000; number++) {
+            String group = id.substring(0, 7) + Integer.toHexString(number % 16);
+            String key = "%FF/consul/sessions/@" + group + "/" + number;
+            server.workers.states.put(Bytes.of(StrictDecoding.percentDecode(key).orElseThrow()), stored);
+        }
+        assertTrue(put("session/create", "{\"TTL\":\"10s\"}").is(409).text().contains("10,000 sessions"));
+        put("session/renew/" + id, "").is(200);
+        session("release", 0, SampleUsers.as(SampleUsers.CLIENT));
+        server.workers.states.clear();
+        session("release", 0);
     }
 
     @Test
