@@ -233,7 +233,7 @@ tests:
         exp_samples:
           - {value: 1, labels: '{alertname="TrivetRequestsSlow", job="slow"}'}
 
-  - name: 503 and 504 are failures, but missing keys and health checks are not
+  - name: 503 and 504 are failures, but missing keys, full quotas and health checks are not
     interval: 1m
     input_series:
       - {series: 'trivet_http_requests_seconds_count{job="a", route="/v1/batch", status="200"}', values: 0+94x15}
@@ -241,6 +241,7 @@ tests:
       - {series: 'trivet_http_requests_seconds_count{job="a", route="/v1/batch", status="504"}', values: 0+3x15}
       - {series: 'trivet_http_requests_seconds_count{job="a", route="/metrics", status="200"}', values: 0+60x15}
       - {series: 'trivet_http_requests_seconds_count{job="b", route="/v1/kv/{key}", status="404"}', values: 0+9x15}
+      - {series: 'trivet_http_requests_seconds_count{job="b", route="/v1/kv/{key}", status="507"}', values: 0+9x15}
       - {series: 'trivet_http_requests_seconds_count{job="b", route="/health/ready", status="503"}', values: 0+9x15}
     promql_expr_test:
       - expr: *firing

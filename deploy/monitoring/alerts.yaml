@@ -199,10 +199,11 @@ groups:
           runbook: docs/how-to/monitor.md#trivetrequestsslow
 
       # A write without a quorum gets 504 or 503, so both count.
+      # A full quota is one team's problem, and full disks have their own alert, so 507 does not count.
       - alert: TrivetRequestsFailing
         expr: |
           sum by (cluster, namespace, job) (
-            rate(trivet_http_requests_seconds_count{route!~"/health.*|/metrics|.*/leader", status=~"5.."}[5m]))
+            rate(trivet_http_requests_seconds_count{route!~"/health.*|/metrics|.*/leader", status=~"5..", status!="507"}[5m]))
           / sum by (cluster, namespace, job) (
             rate(trivet_http_requests_seconds_count{route!~"/health.*|/metrics|.*/leader"}[5m])) > 0.05
         for: 10m
