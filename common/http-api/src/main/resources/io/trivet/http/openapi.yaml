@@ -2728,6 +2728,8 @@ components:
         bytes: { type: integer, format: int64, description: 'The size of the keys, values and histories' }
         history_bytes: { type: integer, format: int64, description: The part of `bytes` that the histories take }
         keys: { type: integer, format: int64 }
+        deleted_keys: { type: integer, format: int64, description: The deleted keys that wait to be purged. They are not part of `keys`. }
+        deleted_bytes: { type: integer, format: int64, description: The part of `bytes` that waits to be purged }
         used_percent: { type: integer, format: int64, description: The use of the limit that is closest. It can exceed 100. }
     HistoryRules:
       type: object

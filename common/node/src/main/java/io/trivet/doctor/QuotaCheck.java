@@ -24,7 +24,7 @@ record QuotaCheck(List<QuotaStatus> all, boolean showsPrefixes) {
         return new Finding(
                 CheckResult.Status.WARNING,
                 quota + (status.isFull() ? " is full." : " is " + status.percent() + " % full."),
-                "A full quota refuses the writes that add data, and new locks.",
+                "A full quota refuses the writes that add data.",
                 "See 'trivet quota list'. " + status.advice());
     }
 }

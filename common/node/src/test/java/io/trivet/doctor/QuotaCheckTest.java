@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class QuotaCheckTest {
     private static String summary(long bytes, boolean showsPrefixes) {
         Quota quota = new Quota(Bytes.utf8("shop/"), 1_000, Quota.NO_LIMIT);
-        QuotaStatus status = new QuotaStatus(quota, new QuotaUse(5, bytes, 0), Optional.empty());
+        QuotaStatus status = new QuotaStatus(quota, new QuotaUse(5, bytes, 0, 0, 0), Optional.empty());
         return new QuotaCheck(List.of(status), showsPrefixes).quotas().summary();
     }
 

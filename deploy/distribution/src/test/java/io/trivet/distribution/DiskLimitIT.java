@@ -91,10 +91,14 @@ class DiskLimitIT {
 
         JsonObject refusal = new JsonObject(expect(507, "PUT", api + "kv/shop/new", "1"));
         assertEquals(
-                List.of("urn:trivet:problem:disk-full", "shop/"),
-                List.of(refusal.getString("type"), refusal.getString("quota")));
+                List.of("urn:trivet:problem:disk-full", "Quota full", "shop/"),
+                List.of(refusal.getString("type"), refusal.getString("title"), refusal.getString("quota")));
         assertTrue(expect(507, "PUT", consul + "kv/shop/new", "1").contains("'shop/' is full. It allows 10 KiB"));
-        assertTrue(expect(507, "POST", api + "locks/other?prefix=shop/", "").contains("quota"));
+        expect(200, "POST", api + "locks/other?prefix=shop/&lease=1h", "");
+        assertEquals("true", expect(200, "PUT", consul + "kv/shop/cleaner?acquire=" + session, "me"));
+        String absentKeys = """
+                {"operations":[{"op":"delete","key":"shop/absent"},{"op":"delete","key":"ads/0"}]}""";
+        assertTrue(expect(507, "POST", api + "txn", absentKeys).contains("quota"));
         String transaction = """
                 {"operations":[{"op":"increment","key":"ads/1"},{"op":"increment","key":"shop/new"}]}""";
         assertTrue(expect(507, "POST", api + "txn", transaction).contains("quota"));
@@ -107,7 +111,9 @@ class DiskLimitIT {
         await(() -> expect(507, "PUT", api + "kv/shop/new", "1").contains("trivet history erase"));
         expect(200, "DELETE", api + "history/shop/config/large", "");
         long bytes = new JsonObject(expect(200, "GET", api + "count?prefix=shop/&histories=true", "")).getLong("bytes");
-        assertEquals(bytes, awaitQuota("ok").getLong("bytes"));
+        JsonObject quota = awaitQuota("ok");
+        assertEquals("shop/config/large".length(), quota.getLong("deleted_bytes"));
+        assertEquals(bytes, quota.getLong("bytes") - quota.getLong("deleted_bytes"));
         expect(201, "PUT", api + "kv/shop/new", "1");
     }
 

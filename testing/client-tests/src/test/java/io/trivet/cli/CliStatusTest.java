@@ -102,6 +102,13 @@ class CliStatusTest {
     }
 
     @Test
+    void aQuotaShowsItsDeletedKeys() {
+        answers.put("/v1/quotas", """
+                {"quotas": [{"prefix": "a/", "deleted_keys": 1200, "deleted_bytes": 2048}]}""");
+        assertTrue(run("quota list").out().contains("2 KiB in 1,200 keys"));
+    }
+
+    @Test
     void aReportNeedsOnlyOneNode() {
         run("report").exits(5);
         answers.put("/v1/report", "{\"name\": \"w1\"}");

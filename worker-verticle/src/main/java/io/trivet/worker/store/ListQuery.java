@@ -30,6 +30,9 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
 
     static final ListPage UNSERVED = new ListPage(List.of(), true);
 
+    /** With this {@code expiryCutoff}, a list skips neither expired values nor tombstones. */
+    static final long EVERY_ROW = 0;
+
     /** A statement may return this many rows even if its first page is shorter. */
     private static final int SHARED_ROWS = 256;
 
@@ -62,12 +65,12 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
                     StateColumn.HISTORY_BYTES);
 
     /** A row with a history may be due although its value has not expired. */
-    private static final String IS_LISTED =
-            """
+    private static final String IS_LISTED = """
             (r.value is not null
               and (r.due_at is null or r.due_at > $7 or %s not between 1 and $7 or $10 and %s)
-              or $10 and %s or $11 and %s)
-            """.formatted(StateColumn.PLAIN_DUE_AT, RowColumns.IS_SHARED, HAS_INTENT, StateColumn.HAS_HISTORY);
+              or $10 and %s or $11 and %s or $7 = %d)
+            """.formatted(
+                    StateColumn.PLAIN_DUE_AT, RowColumns.IS_SHARED, HAS_INTENT, StateColumn.HAS_HISTORY, EVERY_ROW);
 
     private static final String BY_PARTITION = """
             select r.* from unnest($3::int[]) as i(partition) left join partitions p using (partition),
@@ -143,6 +146,7 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
             return limit == other.limit
                     && valueBytes == other.valueBytes
                     && forLeader == other.forLeader
+                    && (expiryCutoff == EVERY_ROW) == (other.expiryCutoff == EVERY_ROW)
                     && span.reverse() == other.span.reverse()
                     && span.withDeleted() == other.span.withDeleted()
                     && partitions.equals(other.partitions);

@@ -76,6 +76,11 @@ record EventLoopStore(StoreTestLoop loop, PostgresStore store) implements Replic
     }
 
     @Override
+    public Future<ListPage> listRows(int partition, KeySpan span, int limit) {
+        return loop.onLoop(() -> store.listRows(partition, span, limit));
+    }
+
+    @Override
     public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
         return loop.onLoop(() -> store.list(partitions, span, limit, valueBytes));
     }

@@ -40,7 +40,7 @@ public final class RpcCodec {
     private static final Format<ScrubProgress> SCRUB_PROGRESS =
             fields(ScrubProgress.class, LONG, LONG, WORKERS, WORKERS, BYTES.optional());
     private static final Format<PartitionUse> PARTITION_USE =
-            fields(PartitionUse.class, fields(QuotaUse.class, LONG, LONG, LONG), BOOLEAN);
+            fields(PartitionUse.class, fields(QuotaUse.class, LONG, LONG, LONG, LONG, LONG), BOOLEAN);
 
     private static final Format<Status> COMMAND_STATUS =
             oneOf(List.of(Status.DONE, Status.REFUSED, Status.NOT_STARTED, Status.UNKNOWN, Status.OUTDATED));

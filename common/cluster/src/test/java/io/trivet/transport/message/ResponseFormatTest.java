@@ -61,8 +61,8 @@ final class ResponseFormatTest {
     private static final ListedKey WITH_VALUE =
             withoutFencingNumber(ListedKey.of(KEY, FULL_ROW, true).orElseThrow());
 
-    private static final RpcResponse QUOTA_REPORT =
-            new RpcResponse.QuotaReport(Map.of(KEY, Map.of(5, new PartitionUse(new QuotaUse(-2, 900, 300), false))));
+    private static final RpcResponse QUOTA_REPORT = new RpcResponse.QuotaReport(Map.of(
+            KEY, Map.of(5, new PartitionUse(new QuotaUse(-2, 900, 300, 4, 50), false))));
 
     private static final RpcResponse SPAN_PAGE = new RpcResponse.FromReplica(new ReplicaResponse.SpanPage(new ListPage(
             List.of(ListedKey.of(KEY, FULL_ROW, false).orElseThrow(), ListedKey.doubtful(OTHER_KEY)), true)));

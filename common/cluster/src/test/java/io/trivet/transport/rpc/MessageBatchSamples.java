@@ -101,7 +101,11 @@ public final class MessageBatchSamples extends ProtocolSamples {
                         random.nextBoolean()),
                 () -> new RpcResponse.Activity(bytes()),
                 () -> new RpcResponse.QuotaReport(Map.of(
-                        bytes(), Map.of(7, new PartitionUse(new QuotaUse(natural(), natural(), natural()), true)))),
+                        bytes(),
+                        Map.of(
+                                7,
+                                new PartitionUse(
+                                        new QuotaUse(natural(), natural(), natural(), natural(), natural()), true)))),
                 () -> new RpcResponse.Scrubbed(new ScrubProgress(
                         natural(), natural(), WorkerSet.of(2), WorkerSet.of(3), Optional.of(bytes()))),
                 () -> new RpcResponse.Marked(new SnapshotMark.Answer(random.nextBoolean(), natural())),

@@ -52,6 +52,7 @@ public enum LimitName {
     WATCH_SCANS("prefixes that one storage thread scans for watches that catch up"),
     BACKUP_SESSIONS("backups that read from one storage thread"),
     BACKUP_CHANGES("bytes of the keys of one storage thread that have changed during backups"),
+    QUOTA_ALLOWANCE("bytes that one partition has accepted beyond a full quota", Use.CACHE),
 
     REPLICA_REQUESTS("large or slow requests of one storage thread that replicas have not answered"),
     RPC_ADDRESSES("addresses with which one event loop exchanges messages", Use.CACHE),

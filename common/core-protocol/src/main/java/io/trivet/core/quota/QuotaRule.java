@@ -1,12 +1,9 @@
 package io.trivet.core.quota;
 
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeyState;
-import io.trivet.core.data.Operation.Action;
-import io.trivet.core.history.HistoryEntry;
 import java.util.List;
 
-/** Decides which writes of one key the quotas refuse. Each rule refuses more than the rule before it. */
+/** The writes that a quota refuses. Each rule refuses more than the rule before it. */
 public enum QuotaRule {
     NONE,
     NO_NEW_KEYS,
@@ -21,19 +18,5 @@ public enum QuotaRule {
             }
         }
         return rule;
-    }
-
-    /** Deletes, renewals and releases always run, even if they add a version to a history. */
-    public boolean appliesTo(Action write) {
-        boolean keepsOrEndsLock = write instanceof Action.OnLock && !(write instanceof Action.Acquire);
-        return this != NONE && !(write instanceof Action.Delete) && !keepsOrEndsLock;
-    }
-
-    public boolean refuses(KeyState before, KeyState after) {
-        QuotaUse added = QuotaUse.of(Bytes.EMPTY, after).minus(QuotaUse.of(Bytes.EMPTY, before));
-        // Consul's clients release a lock with a put, which may add a version to the history.
-        boolean releases = HistoryEntry.isLock(before) && !HistoryEntry.isLock(after);
-        long addedBytes = added.bytes() - (releases ? added.historyBytes() : 0);
-        return added.keys() > 0 || this == NO_GROWTH && addedBytes > 0;
     }
 }

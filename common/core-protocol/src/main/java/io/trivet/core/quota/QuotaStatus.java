@@ -14,26 +14,37 @@ public record QuotaStatus(Quota quota, QuotaUse use, Optional<QuotaUse> addedWhi
     /** The quota may already be full, so writes may add only this much before it is counted. */
     private static final int UNCOUNTED_PERCENT = 10;
 
+    /** A limit for the keys also limits the tombstones, but loosely, because a queue or a lock leaves many. */
+    private static final int DELETED_KEYS_PER_KEY = 100;
+
     public boolean isCounted() {
         return addedWhileCounting.isEmpty();
     }
 
     /** Returns the use of the limit that is closest. */
     public long percent() {
-        return Math.max(percentOfBytes(use), percentOfKeys(use));
+        return Math.max(percentOfSpace(use), percentOfKeys(use));
     }
 
-    private long percentOfBytes(QuotaUse part) {
-        return quota.maxBytes() == Quota.NO_LIMIT ? 0 : 100 * part.bytes() / quota.maxBytes();
+    private long percentOfSpace(QuotaUse part) {
+        return Math.max(percentOf(part.bytes(), quota.maxBytes()), percentOfDeletedKeys(part));
+    }
+
+    private long percentOfDeletedKeys(QuotaUse part) {
+        return percentOf(part.deletedKeys(), quota.maxKeys()) / DELETED_KEYS_PER_KEY;
     }
 
     private long percentOfKeys(QuotaUse part) {
-        return quota.maxKeys() == Quota.NO_LIMIT ? 0 : 100 * part.keys() / quota.maxKeys();
+        return percentOf(part.keys(), quota.maxKeys());
+    }
+
+    private static long percentOf(long used, long limit) {
+        return limit == Quota.NO_LIMIT ? 0 : 100 * used / limit;
     }
 
     public QuotaRule rule() {
         QuotaUse added = addedWhileCounting.orElse(QuotaUse.NONE);
-        if (percentOfBytes(use) >= 100 || percentOfBytes(added) >= UNCOUNTED_PERCENT) {
+        if (percentOfSpace(use) >= 100 || percentOfSpace(added) >= UNCOUNTED_PERCENT) {
             return QuotaRule.NO_GROWTH;
         }
         return isFull() || percentOfKeys(added) >= UNCOUNTED_PERCENT ? QuotaRule.NO_NEW_KEYS : QuotaRule.NONE;
@@ -49,7 +60,11 @@ public record QuotaStatus(Quota quota, QuotaUse use, Optional<QuotaUse> addedWhi
 
     /** Deletes do not help if the histories fill the quota, because a history keeps the deleted value. */
     public String advice() {
-        return percentOfBytes(use) >= percentOfKeys(use) && use.historyBytes() > use.bytes() / 2
+        boolean lacksSpace = percentOfSpace(use) >= percentOfKeys(use);
+        if (lacksSpace && use.deletedBytes() > use.bytes() / 2 || percentOfDeletedKeys(use) == percent()) {
+            return "Deleted keys take most of it. Wait until they are purged, which starts after PURGE_AFTER.";
+        }
+        return lacksSpace && use.historyBytes() > use.bytes() / 2
                 ? "Histories take most of it. An operator of this prefix can erase them with 'trivet history erase"
                         + " --prefix'."
                 : "Delete keys, or ask an operator to raise the limit with 'trivet quota set'.";

@@ -25,6 +25,7 @@ import io.trivet.core.data.Precondition;
 import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.listing.KeyListing.Page;
 import io.trivet.core.listing.KeyListing.Query;
+import io.trivet.core.quota.QuotaStatus;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewaySettings;
 import io.trivet.core.routing.LeaderSearch;
@@ -36,10 +37,13 @@ import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -52,7 +56,10 @@ final class ListingCluster implements ListingTransport, WorkerClient {
     record Message(int to, Object request) {}
 
     final ManualScheduler scheduler = new ManualScheduler();
+    final LimitRegistry limits = new LimitRegistry(scheduler::nowMillis, Map.of());
     final ClusterMap map;
+    final Gateway gateway;
+    final List<InMemoryRows> databases = new ArrayList<>();
 
     /** These three start again with each list. */
     final List<Message> messages = new ArrayList<>();
@@ -62,6 +69,10 @@ final class ListingCluster implements ListingTransport, WorkerClient {
 
     Predicate<Message> isLost = message -> false;
     boolean finalized = true;
+    List<QuotaStatus> quotas = List.of();
+
+    /** Decides for each query of a quota's count whether the worker loses its database. */
+    BooleanSupplier failsCount = () -> false;
 
     /** The time for which the databases delay each list. */
     long stallMillis;
@@ -71,6 +82,8 @@ final class ListingCluster implements ListingTransport, WorkerClient {
 
     private final List<LaneReplicas> replicas = new ArrayList<>();
     private final List<LaneKeyListing> listings = new ArrayList<>();
+    private final Map<Integer, DelayedStorage> connections = new HashMap<>();
+    private final ConsensusSettings settings;
     private final KeyListing listing;
     private long writes;
 
@@ -80,14 +93,14 @@ final class ListingCluster implements ListingTransport, WorkerClient {
 
     ListingCluster(int workers, int partitions, ConsensusSettings settings) {
         map = mapOf(workers, partitions);
-        for (int worker = 0; worker < workers; worker++) {
-            LaneReplicas lane = LaneReplicas.open(environment(worker, settings), countingStorage(), any -> true)
-                    .result();
-            replicas.add(lane);
-            listings.add(new LaneKeyListing(() -> Optional.of(lane), scheduler, LimitRegistry.unread(), settings));
-        }
+        this.settings = settings;
+        gateway = new Gateway(1, GatewaySettings.DEFAULTS, scheduler, new Random(1)::nextLong, this);
+        IntStream.range(0, workers).forEach(worker -> {
+            databases.add(new InMemoryRows(0));
+            replicas.add(connect(worker));
+            listings.add(new LaneKeyListing(() -> Optional.of(lane(worker)), scheduler, limits, settings));
+        });
         replicas.forEach(lane -> lane.applyMap(map));
-        Gateway gateway = new Gateway(1, GatewaySettings.DEFAULTS, scheduler, () -> 1, this);
         gateway.updateMap(map);
         listing = new ClusterKeyListing(this, scheduler, new LeaderSearch(gateway), new Random(1)::nextLong);
         scheduler.advance(2_000);
@@ -106,7 +119,26 @@ final class ListingCluster implements ListingTransport, WorkerClient {
                 new UUID(1, 2), 3, infos, assignments, assignments.get(0).config());
     }
 
-    private ReplicaEnvironment environment(int self, ConsensusSettings settings) {
+    private LaneReplicas connect(int worker) {
+        connections.put(worker, countingStorage(worker));
+        return LaneReplicas.open(environment(worker), connections.get(worker), any -> true)
+                .result();
+    }
+
+    /** Fails all calls of the worker's database. The worker soon notices that, and reconnects after a second. */
+    void failDatabase(int worker) {
+        LaneReplicas lost = lane(worker);
+        connections.get(worker).fail();
+        scheduler.schedule(1, () -> lost.close("the database has failed"));
+        scheduler.schedule(1_000, () -> {
+            if (lane(worker) == lost) {
+                replicas.set(worker, connect(worker));
+                lane(worker).applyMap(lost.map().orElseThrow());
+            }
+        });
+    }
+
+    private ReplicaEnvironment environment(int self) {
         ReplicaClient client = new ReplicaClient() {
             @Override
             public Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request) {
@@ -116,6 +148,16 @@ final class ListingCluster implements ListingTransport, WorkerClient {
             @Override
             public String laneOf(int worker, int partition) {
                 return "lane " + Math.floorMod(partition, replicaLanes);
+            }
+
+            @Override
+            public LimitRegistry limits() {
+                return limits;
+            }
+
+            @Override
+            public List<QuotaStatus> quotas() {
+                return quotas;
             }
 
             @Override
@@ -129,15 +171,27 @@ final class ListingCluster implements ListingTransport, WorkerClient {
                 hits += isCached ? 1 : 0;
             }
         };
-        return new ReplicaEnvironment(self, 70 + self, client, scheduler, () -> 0, settings, listener);
+        return new ReplicaEnvironment(
+                self, scheduler.nowMillis() + self, client, scheduler, () -> 0, settings, listener, gateway::sendStep);
     }
 
-    private DelayedStorage countingStorage() {
-        return new DelayedStorage(new InMemoryStorage(new InMemoryRows(0))) {
+    private DelayedStorage countingStorage(int worker) {
+        return new DelayedStorage(new InMemoryStorage(databases.get(worker))) {
+            @Override
+            public Future<ListPage> listRows(int partition, KeySpan span, int limit) {
+                if (failsCount.getAsBoolean()) {
+                    failDatabase(worker);
+                }
+                return counted(super.listRows(partition, span, limit));
+            }
+
             @Override
             public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
+                return counted(super.list(partitions, span, limit, valueBytes));
+            }
+
+            private Future<ListPage> counted(Future<ListPage> page) {
                 queries++;
-                Future<ListPage> page = super.list(partitions, span, limit, valueBytes);
                 return stallMillis == 0 ? page : scheduler.delay(stallMillis).compose(later -> page);
             }
         };

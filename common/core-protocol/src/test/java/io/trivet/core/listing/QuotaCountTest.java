@@ -47,7 +47,12 @@ class QuotaCountTest {
     }
 
     private static PartitionUse counted(long keys, long bytes) {
-        return new PartitionUse(new QuotaUse(keys, bytes, 0), true);
+        return counted(keys, bytes, 0);
+    }
+
+    /** Each deleted key has 3 bytes. */
+    private static PartitionUse counted(long keys, long bytes, long deleted) {
+        return new PartitionUse(new QuotaUse(keys, bytes + 3 * deleted, 0, deleted, 3 * deleted), true);
     }
 
     @Test
@@ -69,7 +74,7 @@ class QuotaCountTest {
         cluster.put("q/a", "12345");
         cluster.put("q/c", "12");
         cluster.write("q/b", new Action.Delete());
-        assertEquals(counted(2, 13), report());
+        assertEquals(counted(2, 13, 1), report());
         assertEquals(0, cluster.queries);
     }
 
@@ -110,7 +115,7 @@ class QuotaCountTest {
         cluster.put("q/a", "1");
         cluster.write("q/b", new Action.Put(Bytes.utf8("1"), "", 5_000));
         assertEquals(counted(2, 8), reportAfter(2));
-        assertEquals(counted(1, 4), reportAfter(4));
+        assertEquals(counted(1, 4, 1), reportAfter(4));
         cluster.put("q/b", "12");
         assertEquals(counted(2, 9), report());
     }
@@ -133,9 +138,12 @@ class QuotaCountTest {
         cluster.scheduler.advance(1_000);
         assertTrue(cluster.lane(1).activeLeader(0).isPresent());
         cluster.write(1, "q/a", new Action.Put(Bytes.utf8("1"), "", Action.NO_TTL));
+        cluster.write(1, "q/b", new Action.Put(Bytes.utf8("1"), "", Action.NO_TTL));
+        cluster.write(1, "q/b", new Action.Delete());
+        cluster.write(1, "q/c", new Action.Put(Bytes.utf8("1"), "", 1));
         cluster.lane(1).transferLeadership(0, 0);
         cluster.lane(0).tryToLead(0);
         cluster.scheduler.advance(1_000);
-        assertEquals(counted(1, 4), reportAfter(2));
+        assertEquals(counted(1, 4, 2), reportAfter(2));
     }
 }

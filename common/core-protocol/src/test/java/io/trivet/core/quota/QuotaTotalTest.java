@@ -11,7 +11,7 @@ class QuotaTotalTest {
 
     /** Returns the rule for a quota of 1,000 bytes in two partitions. */
     private QuotaRule report(int partition, long bytes, boolean counted) {
-        total.set(partition, new PartitionUse(new QuotaUse(0, bytes, 0), counted));
+        total.set(partition, new PartitionUse(new QuotaUse(0, bytes, 0, 0, 0), counted));
         return total.status(new Quota(Bytes.utf8("q/"), 1_000, Quota.NO_LIMIT), 2)
                 .rule();
     }

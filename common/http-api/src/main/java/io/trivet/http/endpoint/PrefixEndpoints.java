@@ -53,7 +53,8 @@ public final class PrefixEndpoints {
         boolean withHistories = ListParameters.flag(request.query(), "histories");
         Walk walk = new Walk(request, withHistories ? span.andDeletedKeys() : span, Long.MAX_VALUE);
         return walk.run(() -> JsonObject.of("count", walk.counted, "bytes", walk.bytes), item -> {
-            walk.bytes += QuotaUse.of(item).bytes();
+            walk.bytes +=
+                    item.isDeleted() ? item.historyBytes() : QuotaUse.of(item).bytes();
             return Future.succeededFuture(!item.isDeleted());
         });
     }

@@ -47,6 +47,8 @@ public record QuotaEndpoints(ClusterInfo cluster, AdminEndpoints commands) {
             json.put("bytes", status.use().bytes())
                     .put("history_bytes", status.use().historyBytes())
                     .put("keys", status.use().keys())
+                    .put("deleted_keys", status.use().deletedKeys())
+                    .put("deleted_bytes", status.use().deletedBytes())
                     .put("used_percent", status.percent());
         }
         return json;

@@ -2,7 +2,7 @@ package io.trivet.http.service;
 
 import io.trivet.api.impl.SizeText;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.Condition;
 import io.trivet.core.quota.QuotaStatus;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.topology.DiskLevel;
@@ -15,6 +15,7 @@ import io.trivet.http.server.ProblemType;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Names the quota that has refused a write. A leader refuses it in the same way as a write to full disks. */
 record QuotaRefusal(ClusterInfo cluster) {
@@ -26,12 +27,13 @@ record QuotaRefusal(ClusterInfo cluster) {
 
     TransactionOutcome check(TransactionRequest transaction, TransactionOutcome outcome) {
         if (outcome instanceof TransactionOutcome.Undecided undecided) {
+            // Even a read or a condition may be refused, because it can need an intent on a key without a row.
             check(
                     undecided.result(),
-                    prefix -> transaction.operations().stream()
-                            .anyMatch(item -> !item.isRead()
-                                    && !(item.action() instanceof Action.Delete)
-                                    && item.key().startsWith(prefix)));
+                    prefix -> Stream.concat(
+                                    transaction.operations().stream().map(TransactionRequest.Item::key),
+                                    transaction.conditions().stream().map(Condition::key))
+                            .anyMatch(key -> key.startsWith(prefix)));
         }
         return outcome;
     }
@@ -67,6 +69,7 @@ record QuotaRefusal(ClusterInfo cluster) {
                         "The quota of '" + prefix + "' is full. It allows "
                                 + SizeText.quotaLimits(quota.maxBytes(), quota.maxKeys())
                                 + ". Nothing was changed by this request. " + status.advice())
+                .withField("title", "Quota full")
                 .withField("quota", prefix);
     }
 }

@@ -109,6 +109,11 @@ final class ScriptedDatabase {
         }
 
         @Override
+        public Future<ListPage> listRows(int partition, KeySpan span, int limit) {
+            return fenced(() -> rows.listRows(partition, span, limit));
+        }
+
+        @Override
         public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
             beforeList.run();
             return fenced(() -> rows.list(partitions, span, limit, valueBytes)).andThen(listed -> afterList.run());

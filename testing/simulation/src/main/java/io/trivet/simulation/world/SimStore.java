@@ -106,6 +106,11 @@ public class SimStore implements ReplicaStorage {
     }
 
     @Override
+    public Future<ListPage> listRows(int partition, KeySpan span, int limit) {
+        return query(partition, database -> database.rows().listRows(partition, span, limit));
+    }
+
+    @Override
     public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
         return query(partitions.get(0), database -> database.rows().list(partitions, span, limit, valueBytes));
     }

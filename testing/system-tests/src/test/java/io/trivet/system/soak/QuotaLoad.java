@@ -82,7 +82,7 @@ final class QuotaLoad {
             for (String body : inspector.getFromEveryNode("/v1/quotas")) {
                 JsonObject quota = new JsonObject(body).getJsonArray("quotas").getJsonObject(0);
                 assertEquals(stored.size(), quota.getInteger("keys", -1), body);
-                assertEquals(bytes, quota.getInteger("bytes", -1), body);
+                assertEquals(bytes, quota.getInteger("bytes", -1) - quota.getInteger("deleted_bytes", 0), body);
             }
         });
     }

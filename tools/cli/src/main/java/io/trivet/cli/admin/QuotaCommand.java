@@ -78,12 +78,14 @@ public final class QuotaCommand {
             streams.printFields("No quota applies to your keys.");
             return;
         }
-        AlignedTable table = new AlignedTable().row("PREFIX", "SIZE", "KEYS", "USED", "STATE");
+        AlignedTable table = new AlignedTable().row("PREFIX", "SIZE", "KEYS", "AWAITING PURGE", "USED", "STATE");
         StatusCommands.objects(all, "quotas")
                 .forEach(quota -> table.row(
                         quota.getString("prefix"),
                         useAndLimit(quota, "bytes", SizeText::format),
                         useAndLimit(quota, "keys", PrintableText::count),
+                        useAndLimit(quota, "deleted_bytes", SizeText::format) + " in "
+                                + useAndLimit(quota, "deleted_keys", PrintableText::count) + " keys",
                         quota.containsKey("used_percent") ? quota.getLong("used_percent") + " %" : "?",
                         quota.getString("state")));
         table.print(streams);

@@ -117,6 +117,8 @@ public record IntentApplier(
                 return Optional.of(outcome);
             }
             next = Optional.of(tentative.toRow(answered).state());
+        } else if (batch.refusesTombstone()) {
+            return Optional.of(OperationOutcome.Rejected.DISK_FULL);
         }
         setIntent(Optional.of(new Intent(
                 batch.nextStamp(),

@@ -14,7 +14,6 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
-import io.trivet.core.data.StoredHistory;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.data.WriteReply.Kind;
 import io.trivet.core.history.HistoryRule;
@@ -22,7 +21,7 @@ import io.trivet.core.history.VersionList;
 import io.trivet.core.lock.LockChange;
 import io.trivet.core.lock.LockCodec;
 import io.trivet.core.lock.LockState;
-import io.trivet.core.quota.QuotaRule;
+import io.trivet.core.quota.KeyQuota;
 import io.trivet.core.sharing.SharedKeyRules;
 import io.trivet.core.sharing.SharedRow;
 import io.trivet.core.topology.DiskLevel;
@@ -45,7 +44,7 @@ public final class WriteBatchApplier {
     private int changes;
     private Optional<SharedKeyRules> shared = Optional.empty();
     private DiskLevel disks = DiskLevel.OK;
-    private QuotaRule quota = QuotaRule.NONE;
+    private KeyQuota quota = KeyQuota.NONE;
     private HistoryRecorder history = HistoryRecorder.NONE;
     private boolean tentative;
     private long causalRound;
@@ -77,9 +76,9 @@ public final class WriteBatchApplier {
     }
 
     /** Makes the batch refuse the writes for which disks of this level or the quotas have no room. */
-    public void limitGrowth(DiskLevel level, QuotaRule rule) {
+    public void limitGrowth(DiskLevel level, KeyQuota limit) {
         disks = level;
-        quota = rule;
+        quota = limit;
     }
 
     /** Whether this site decides alone about the key. */
@@ -149,11 +148,11 @@ public final class WriteBatchApplier {
 
     /** Only the result tells whether a write adds data, so a copy of this batch tries the write first. */
     private OperationOutcome applyWrite(Operation operation, boolean mayBeDuplicate, Action action, Action write) {
-        if (quota.appliesTo(write)) {
+        if (quota.appliesTo(write, state)) {
             WriteBatchApplier trial = tentative();
-            trial.quota = QuotaRule.NONE;
+            trial.quota = KeyQuota.NONE;
             trial.applyWrite(operation, false, action, write);
-            if (quota.refuses(state, trial.state)) {
+            if (quota.refuses(action, operation.precondition(), state, trial.state)) {
                 return OperationOutcome.Rejected.DISK_FULL;
             }
         }
@@ -165,8 +164,8 @@ public final class WriteBatchApplier {
 
     /** Operators erase whole prefixes on full disks, so a key without a history is not written again. */
     private OperationOutcome erase(Operation operation, boolean mayBeDuplicate) {
-        if (state.history().isEmpty() && !mayBeDuplicate) {
-            return new OperationOutcome.Done(reply(Kind.TOUCHED, 0));
+        if (state.history().isEmpty() && (!mayBeDuplicate || refusesTombstone())) {
+            return decline(operation, mayBeDuplicate, Kind.TOUCHED);
         }
         int erased = VersionList.countEarlier(state.history());
         changeHistory(VersionList::erased);
@@ -235,9 +234,7 @@ public final class WriteBatchApplier {
     private OperationOutcome increment(Operation operation, boolean mayBeDuplicate, Action.Increment increment) {
         long sum;
         try {
-            long before =
-                    state.content().value().map(Action.Increment::parseDecimal).orElse(0L);
-            sum = Math.addExact(before, increment.delta());
+            sum = increment.addTo(state.content());
         } catch (NumberFormatException | ArithmeticException notANumber) {
             return decline(operation, mayBeDuplicate, Kind.NOT_A_NUMBER);
         }
@@ -276,9 +273,15 @@ public final class WriteBatchApplier {
         // Record the decline if another attempt may exist. That attempt could otherwise be applied later (F2, F4).
         if (!mayBeDuplicate) {
             return new OperationOutcome.Done(reply);
+        } else if (refusesTombstone()) {
+            return OperationOutcome.Rejected.DISK_FULL;
         }
         keepValue();
         return record(operation, reply);
+    }
+
+    boolean refusesTombstone() {
+        return quota.refusesTombstone(state);
     }
 
     /** Makes a new row, but changes neither the value, the ETag nor the version (R7, F14). */
@@ -322,10 +325,8 @@ public final class WriteBatchApplier {
 
     private void change(KeyState.Content content, RowStamp etag, long version, long expiresAt, KeyClock clock) {
         changes++;
-        RecentOperations recent = state.recent();
-        IntentAndDecisions transactions = state.transactions();
-        state = new KeyState(
-                content, etag, version, expiresAt, wallClockMillis, clock, recent, transactions, StoredHistory.NONE);
+        state = new KeyState(content, etag, version, expiresAt, wallClockMillis, clock, state.recent())
+                .withTransactions(state.transactions());
     }
 
     private long nextFencingNumber() {

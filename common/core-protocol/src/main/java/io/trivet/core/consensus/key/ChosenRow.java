@@ -49,6 +49,7 @@ public final class ChosenRow {
 
     /** The key is now absent, although the replicas may not have removed the tombstone yet. */
     public void onPurged() {
+        context.sent().observers().onPurged(key, row.orElseThrow());
         learn(Optional.empty(), false);
     }
 

@@ -13,6 +13,7 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TransactionStep;
+import io.trivet.core.quota.KeyQuota;
 import io.trivet.core.quota.QuotaRule;
 import io.trivet.core.sharing.SharedKeyRules;
 import io.trivet.core.sharing.SitePlan;
@@ -51,9 +52,10 @@ final class KeyBatch {
                 metadata.fencingFloor());
         shared.ifPresent(writes::share);
         if (!SitePlan.isInternal(key)) {
-            writes.limitGrowth(
-                    leadership.proposer().space().level(),
-                    QuotaRule.of(key, leadership.env().client().quotas()));
+            QuotaRule rule = QuotaRule.of(key, leadership.env().client().quotas());
+            KeyQuota quota =
+                    new KeyQuota(rule, growth -> context.sent().observers().allowBeyondQuota(key, growth));
+            writes.limitGrowth(leadership.proposer().space().level(), quota);
         }
         if (shared.isEmpty()) {
             context.historyRules().of(metadata).covering(key).ifPresent(writes::keepHistory);

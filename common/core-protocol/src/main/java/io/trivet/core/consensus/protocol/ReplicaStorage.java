@@ -81,6 +81,9 @@ public interface ReplicaStorage {
      */
     Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes);
 
+    /** Like {@link #list} without values, but with the sizes of histories, all expired values and all tombstones. */
+    Future<ListPage> listRows(int partition, KeySpan span, int limit);
+
     /** Succeeds if this connection still held the fence at some moment after this call. */
     Future<Void> checkFence();
 

@@ -132,6 +132,11 @@ public final class StallDetectingStorage implements ReplicaStorage {
     }
 
     @Override
+    public Future<ListPage> listRows(int partition, KeySpan span, int limit) {
+        return reportFailure(storage.listRows(partition, span, limit));
+    }
+
+    @Override
     public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
         return reportFailure(storage.list(partitions, span, limit, valueBytes));
     }

@@ -3,6 +3,7 @@ package io.trivet.core.consensus.tracking;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
+import io.trivet.core.quota.QuotaUse;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,13 @@ public final class WriteObservers {
         default void onReplacing(Bytes key, Row row) {}
 
         default void onChosen(Bytes key, Row row) {}
+
+        default void onPurged(Bytes key, Row tombstone) {}
+
+        /** Whether the key may grow by this much, although one of its quotas is full. */
+        default boolean allowsBeyondQuota(Bytes key, QuotaUse growth) {
+            return true;
+        }
     }
 
     WriteObservers() {}
@@ -84,6 +92,14 @@ public final class WriteObservers {
 
     public void onReplacing(Bytes key, Row row) {
         observers.forEach(observer -> observer.onReplacing(key, row));
+    }
+
+    public void onPurged(Bytes key, Row tombstone) {
+        observers.forEach(observer -> observer.onPurged(key, tombstone));
+    }
+
+    public boolean allowBeyondQuota(Bytes key, QuotaUse growth) {
+        return observers.stream().allMatch(observer -> observer.allowsBeyondQuota(key, growth));
     }
 
     public void onChosen(Bytes key, Row row) {

@@ -20,13 +20,9 @@ public final class LaneQuotas {
     /** After a count, the lane rests so many times as long before it repeats one. A first count does not wait. */
     private static final int REST_FACTOR = 50;
 
-    /** Further time is a stall instead of work. A pause of 30 s would otherwise stop all counts for 25 minutes. */
-    private static final long MAX_QUERY_MILLIS = 200;
-
     private final Scheduler scheduler;
     private Map<Place, PrefixCounter> counters = new LinkedHashMap<>();
     private ReplicaStorage storage;
-    private boolean counting;
     private long restUntil = Long.MIN_VALUE;
 
     private record Place(Bytes prefix, int partition) {}
@@ -67,25 +63,20 @@ public final class LaneQuotas {
     /** A failed count is repeated with the next report. */
     private void countNext() {
         long start = scheduler.nowMillis();
-        if (counting) {
+        if (counters.values().stream().anyMatch(PrefixCounter::isCounting)) {
             return;
         }
         counters.values().stream()
                 .filter(counter -> (start >= restUntil || !counter.isCounted()) && counter.needsCount())
                 .min(Comparator.comparingLong(PrefixCounter::turn))
-                .ifPresent(counter -> {
-                    counting = true;
-                    counter.count(storage).onComplete(done -> onCounted(counter, start, done.succeeded()));
-                });
+                .ifPresent(counter -> counter.count(storage).onComplete(done -> onCounted(counter, done.succeeded())));
     }
 
-    private void onCounted(PrefixCounter counter, long start, boolean succeeded) {
-        long workMillis = Math.min(scheduler.nowMillis() - start, MAX_QUERY_MILLIS * counter.queries());
-        long restMillis = REST_FACTOR * Math.max(1, workMillis);
+    private void onCounted(PrefixCounter counter, boolean succeeded) {
+        long restMillis = REST_FACTOR * Math.max(1, counter.queryMillis());
         restUntil = scheduler.nowMillis() + restMillis;
         // All counters get an equal share of the time, so a large prefix does not delay the small ones.
         counter.setTurn(scheduler.nowMillis() + restMillis * counters.size());
-        counting = false;
         if (succeeded) {
             countNext();
             scheduler.schedule(restMillis, this::countNext);

@@ -2,6 +2,7 @@ package io.trivet.core.quota.counting;
 
 import io.trivet.core.FutureSequence;
 import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.consensus.protocol.KeyInDoubtException;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.tracking.WriteObservers;
 import io.trivet.core.data.Bytes;
@@ -10,6 +11,9 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.quota.PartitionUse;
+import io.trivet.core.quota.QuotaAllowance;
+import io.trivet.core.quota.QuotaRule;
+import io.trivet.core.quota.QuotaStatus;
 import io.trivet.core.quota.QuotaUse;
 import io.vertx.core.Future;
 import java.util.List;
@@ -17,18 +21,22 @@ import java.util.Optional;
 
 /**
  * Knows the use of one prefix in one partition, for as long as no other leader can have written. It counts the stored
- * keys, and adds the change of each write. A count can miss a concurrent write, so it is repeated after writes.
+ * rows, and adds the change of each write. A count can miss a concurrent write, so it is repeated after writes.
  */
 final class PrefixCounter implements WriteObservers.Observer {
     private static final int PAGE_KEYS = 1_000;
 
+    /** Further time is a stall instead of work. A pause of 30 s would otherwise stop all counts for 25 minutes. */
+    private static final long MAX_QUERY_MILLIS = 200;
+
     private final Leader leader;
     private final int generation;
     private final Bytes prefix;
-    private Count last = new Count(0);
+    private Optional<QuotaAllowance> allowance = Optional.empty();
+    private Count last = new Count();
     private Optional<Count> running = Optional.empty();
     private long turn = Long.MIN_VALUE;
-    private int queries;
+    private long queryMillis;
 
     PrefixCounter(Leader leader, Bytes prefix) {
         this.leader = leader;
@@ -43,14 +51,46 @@ final class PrefixCounter implements WriteObservers.Observer {
 
     void close() {
         leader.observers().remove(this);
+        endAllowance();
+    }
+
+    private void endAllowance() {
+        allowance.ifPresent(QuotaAllowance::close);
+        allowance = Optional.empty();
     }
 
     PartitionUse report() {
+        allowance.ifPresent(used -> used.refresh(rule()));
+        if (rule() == QuotaRule.NONE) {
+            endAllowance();
+        }
         return new PartitionUse(last.use, isCounted());
     }
 
+    private QuotaRule rule() {
+        return leader.leadership().env().client().quotas().stream()
+                .filter(status -> status.quota().prefix().equals(prefix))
+                .map(QuotaStatus::rule)
+                .findAny()
+                .orElse(QuotaRule.NONE);
+    }
+
+    @Override
+    public boolean allowsBeyondQuota(Bytes key, QuotaUse growth) {
+        QuotaRule rule = key.startsWith(prefix) ? rule() : QuotaRule.NONE;
+        if (rule != QuotaRule.NONE && allowance.isEmpty()) {
+            allowance = Optional.of(new QuotaAllowance(
+                    leader.leadership().env().client().limits().newScope()));
+        }
+        return rule == QuotaRule.NONE || allowance.orElseThrow().take(rule, key, growth);
+    }
+
+    boolean isCounting() {
+        return running.isPresent();
+    }
+
     boolean isCounted() {
-        return last.startedAt > 0;
+        return last.isComplete;
     }
 
     /** The counter with the earliest turn counts next. */
@@ -62,9 +102,9 @@ final class PrefixCounter implements WriteObservers.Observer {
         turn = millis;
     }
 
-    /** Returns the number of queries in the latest count, even if that count has failed. */
-    int queries() {
-        return queries;
+    /** Returns the time for the queries of the latest count, even if that count has failed. */
+    long queryMillis() {
+        return queryMillis;
     }
 
     /** A new leader's database may lack chosen rows until the leader is verified. */
@@ -76,70 +116,85 @@ final class PrefixCounter implements WriteObservers.Observer {
 
     @Override
     public void onReplacing(Bytes key, Row row) {
-        if (!key.startsWith(prefix)) {
-            return;
+        if (key.startsWith(prefix)) {
+            // The leader does not know a key while it repairs it. Such a row changes nothing.
+            QuotaUse after = QuotaUse.of(key, row.state());
+            add(key, after.minus(knownUse(key).orElse(after)));
         }
-        // The leader does not know a key while it repairs it. Such a row changes nothing.
-        Optional<Row> before = leader.cache().isKnown(key) ? leader.cache().knownRow(key) : Optional.of(row);
-        last.replace(key, before, row);
-        running.ifPresent(count -> count.replace(key, before, row));
+    }
+
+    @Override
+    public void onPurged(Bytes key, Row tombstone) {
+        if (key.startsWith(prefix)) {
+            add(key, QuotaUse.NONE.minus(QuotaUse.of(key, tombstone.state())));
+        }
+    }
+
+    private void add(Bytes key, QuotaUse change) {
+        allowance.ifPresent(used -> used.onChange(change));
+        last.add(key, change);
+        running.ifPresent(count -> count.add(key, change));
+    }
+
+    private Optional<QuotaUse> knownUse(Bytes key) {
+        Optional<QuotaUse> use = leader.cache().knownRow(key).map(row -> QuotaUse.of(key, row.state()));
+        return leader.cache().isKnown(key) ? Optional.of(use.orElse(QuotaUse.NONE)) : Optional.empty();
     }
 
     Future<Void> count(ReplicaStorage storage) {
-        Count count = new Count(leader.leadership().wallClockMillis());
+        Count count = new Count();
         boolean hasUnstoredRows = leader.cache().dirtyKeys().stream().anyMatch(key -> key.startsWith(prefix));
         count.exactUntil = hasUnstoredRows ? 0 : KeyState.NEVER;
-        count.uncounted = Optional.of(KeySpan.of(prefix, Bytes.EMPTY).andDeletedKeys());
+        count.uncounted = Optional.of(KeySpan.of(prefix, Bytes.EMPTY));
         running = Optional.of(count);
-        List<Integer> partition = List.of(leader.leadership().partition());
-        queries = 0;
-        return FutureSequence.repeat(count.uncounted.get(), span -> {
-                    queries++;
-                    return storage.list(partition, span, PAGE_KEYS, 0).map(count::addPage);
-                })
+        queryMillis = 0;
+        return FutureSequence.repeat(
+                        count.uncounted.get(), span -> query(storage, span).compose(count::addPage))
                 .onSuccess(done -> last = count)
                 .andThen(done -> running = Optional.empty());
     }
 
-    /** One count of the stored keys, together with the later writes of the keys that it has passed. */
+    private Future<ReplicaStorage.ListPage> query(ReplicaStorage storage, KeySpan span) {
+        long start = leader.leadership().nowMillis();
+        return storage.listRows(leader.leadership().partition(), span, PAGE_KEYS)
+                .andThen(done -> queryMillis += Math.min(leader.leadership().nowMillis() - start, MAX_QUERY_MILLIS));
+    }
+
+    /** An expired value counts until it is deleted, and the next sweep may be minutes away. */
+    private Future<Void> deleteExpired(List<ListedKey> items) {
+        long now = leader.leadership().wallClockMillis();
+        return FutureSequence.forEachInBatches(
+                items.stream().filter(item -> expiryOf(item) <= now).toList(),
+                item -> leader.cache().expire(item.key()).<Void>mapEmpty().recover(KeyInDoubtException::skip));
+    }
+
+    private static long expiryOf(ListedKey item) {
+        return item.metadata().isPresent() ? item.expiresAt() : KeyState.NEVER;
+    }
+
+    /** One count of the stored rows, together with the later writes of the keys that it has passed. */
     private final class Count {
-        private final long startedAt;
         private Optional<KeySpan> uncounted = Optional.empty();
         private QuotaUse use = QuotaUse.NONE;
         private long exactUntil;
+        private boolean isComplete;
 
-        Count(long startedAt) {
-            this.startedAt = startedAt;
-        }
-
-        Optional<KeySpan> addPage(ReplicaStorage.ListPage page) {
+        Future<Optional<KeySpan>> addPage(ReplicaStorage.ListPage page) {
             for (ListedKey item : page.items()) {
                 // The stored row may not be chosen yet, and a list gives no size for a key with an intent.
-                Bytes key = item.key();
-                use = use.plus(
-                        leader.cache().isKnown(key) ? useOf(key, leader.cache().knownRow(key)) : useOf(item));
-                exactUntil = Math.min(exactUntil, item.isDeleted() ? KeyState.NEVER : item.expiresAt());
+                use = use.plus(knownUse(item.key()).orElse(QuotaUse.of(item)));
+                exactUntil = Math.min(exactUntil, expiryOf(item));
             }
+            isComplete = !page.hasMore();
             uncounted = uncounted.filter(span -> page.hasMore()).map(span -> span.afterKey(page.lastKey()));
-            return uncounted;
+            return deleteExpired(page.items()).map(uncounted);
         }
 
-        void replace(Bytes key, Optional<Row> before, Row after) {
+        void add(Bytes key, QuotaUse change) {
             exactUntil = 0;
             if (uncounted.filter(span -> span.contains(key)).isEmpty()) {
-                use = use.plus(useOf(key, Optional.of(after))).minus(useOf(key, before));
+                use = use.plus(change);
             }
-        }
-
-        private QuotaUse useOf(Bytes key, Optional<Row> row) {
-            return row.map(known -> useOf(ListedKey.withHistory(key, known.state())))
-                    .orElse(QuotaUse.NONE);
-        }
-
-        /** A list leaves out expired values. Their later deletion must therefore free nothing. */
-        private QuotaUse useOf(ListedKey item) {
-            boolean isLeftOut = item.expiresAt() <= startedAt && item.historyBytes() == 0;
-            return isLeftOut ? QuotaUse.NONE : QuotaUse.of(item);
         }
     }
 }

@@ -23,7 +23,7 @@ import io.trivet.core.history.HistoryEntry;
 import io.trivet.core.history.HistoryRule;
 import io.trivet.core.history.HistoryRules;
 import io.trivet.core.history.VersionList;
-import io.trivet.core.quota.QuotaRule;
+import io.trivet.core.quota.KeyQuota;
 import io.trivet.core.topology.DiskLevel;
 import io.trivet.core.undo.KeyUndo;
 import io.trivet.core.undo.KeyUndo.Verdict;
@@ -299,7 +299,7 @@ class HistoryRecorderTest {
                 row.stamp().step(),
                 row.state(),
                 0);
-        batch.limitGrowth(disks, QuotaRule.NONE);
+        batch.limitGrowth(disks, KeyQuota.NONE);
         if (keeps) {
             batch.keepHistory(RULE);
         }

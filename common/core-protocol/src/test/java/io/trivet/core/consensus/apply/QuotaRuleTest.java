@@ -3,16 +3,21 @@ package io.trivet.core.consensus.apply;
 import static io.trivet.core.consensus.apply.WriteBatchFixture.DELETE;
 import static io.trivet.core.consensus.apply.WriteBatchFixture.operation;
 import static io.trivet.core.consensus.apply.WriteBatchFixture.put;
+import static io.trivet.core.consensus.apply.WriteBatchFixture.reply;
+import static io.trivet.core.consensus.protocol.OperationOutcome.Rejected.DISK_FULL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.protocol.OperationOutcome;
+import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.WriteReply.Kind;
 import io.trivet.core.history.HistoryRule;
 import io.trivet.core.quota.QuotaRule;
 import io.trivet.core.quota.QuotaStatus;
@@ -30,7 +35,7 @@ class QuotaRuleTest {
     private long ids = 100;
 
     private boolean isRefused(Action action) {
-        return key.send(operation(++ids, action, Precondition.NONE), false).equals(OperationOutcome.Rejected.DISK_FULL);
+        return key.send(operation(++ids, action, Precondition.NONE), false).equals(DISK_FULL);
     }
 
     private static Action acquire(UUID lease) {
@@ -77,6 +82,69 @@ class QuotaRuleTest {
     }
 
     @Test
+    void aKeyWithoutARowGetsNoTombstoneEvenFromTheAllowance() {
+        key.fillQuota(QuotaRule.NO_GROWTH, true);
+        List<Action> writes = List.of(DELETE, new Action.Touch(1), new Action.Erase(), new Action.Release(LEASE));
+        for (Action write : writes) {
+            assertEquals(DISK_FULL, key.send(operation(++ids, write, Precondition.NONE), true), write::toString);
+            assertFalse(isRefused(write), "A first attempt needs no record.");
+        }
+        assertEquals(DISK_FULL, key.send(operation(++ids, put("a"), Precondition.ifPresent()), true));
+        assertTrue(isRefused(new Action.Abandon(LEASE, 0)));
+        assertEquals(DISK_FULL, key.claim(Optional.empty()));
+        assertEquals(DISK_FULL, key.claim(Optional.of(DELETE)));
+        assertFalse(key.changed());
+    }
+
+    @Test
+    void aStoredKeyCanBeDeletedAgainAndAgain() {
+        key.apply(put("a"));
+        key.fillQuota(QuotaRule.NO_GROWTH);
+        for (Kind expected : List.of(Kind.DELETED, Kind.ABSENT)) {
+            assertEquals(
+                    expected,
+                    reply(key.send(operation(++ids, DELETE, Precondition.NONE), true))
+                            .kind());
+        }
+        assertInstanceOf(StepReply.Observed.class, key.claim(Optional.of(DELETE)));
+    }
+
+    @Test
+    void theAllowanceAdmitsLocksAndRegistrationsButNoOtherNewKeys() {
+        key.fillQuota(QuotaRule.NO_GROWTH, true);
+        Action registration = new Action.Put(Bytes.utf8("10.0.0.7"), "", 15_000);
+        Action large = new Action.Put(Bytes.of(new byte[5_000]), "", 15_000);
+        assertTrue(isRefused(registration));
+        assertEquals(DISK_FULL, key.send(operation(++ids, large, Precondition.ifAbsent()), false));
+        assertEquals(DISK_FULL, key.send(operation(++ids, put("a"), Precondition.ifAbsent()), false));
+        assertEquals(
+                Kind.CREATED, key.apply(registration, Precondition.ifAbsent()).kind());
+        List.of(DELETE, acquire(LEASE), acquire(new UUID(2, 2))).forEach(write -> assertFalse(isRefused(write)));
+    }
+
+    @Test
+    void theAllowanceAdmitsAShorterAndAnEarlierValueWithAHistory() {
+        key.keepHistory(HistoryRule.DEFAULT);
+        key.apply(put("earlier"));
+        key.fillQuota(QuotaRule.NO_GROWTH, true);
+        assertTrue(isRefused(put("as long")));
+        assertFalse(isRefused(put("short")));
+        key.fillQuota(QuotaRule.NO_GROWTH, false);
+        assertTrue(isRefused(new Action.Revert(2, 1)));
+        key.fillQuota(QuotaRule.NO_GROWTH, true);
+        assertEquals(Kind.REPLACED, key.apply(new Action.Revert(2, 1)).kind());
+    }
+
+    @Test
+    void aLimitForTheKeysAlsoLimitsTheTombstones() {
+        Quota quota = new Quota(Bytes.utf8("a/"), 0, 10);
+        QuotaStatus below = new QuotaStatus(quota, new QuotaUse(9, 9_000, 0, 999, 3_000), Optional.empty());
+        QuotaStatus full = new QuotaStatus(quota, new QuotaUse(0, 3_000, 0, 1_000, 3_000), Optional.empty());
+        assertEquals(List.of(QuotaRule.NONE, QuotaRule.NO_GROWTH), List.of(below.rule(), full.rule()));
+        assertTrue(full.advice().contains("PURGE_AFTER"));
+    }
+
+    @Test
     void theRetryOfAnAppliedWriteGetsItsReply() {
         Operation first = operation(1, put("a"), Precondition.NONE);
         OperationOutcome applied = key.send(first, true);
@@ -88,7 +156,7 @@ class QuotaRuleTest {
 
     @Test
     void allNestedQuotasApply() {
-        QuotaUse use = new QuotaUse(10, 100, 0);
+        QuotaUse use = new QuotaUse(10, 100, 0, 0, 0);
         List<QuotaStatus> quotas = List.of(
                 new QuotaStatus(new Quota(Bytes.utf8("a/"), 101, 10), use, Optional.empty()),
                 new QuotaStatus(new Quota(Bytes.utf8("a/b/"), 100, 0), use, Optional.empty()),

@@ -14,11 +14,14 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.TransactionStep;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.history.HistoryRule;
+import io.trivet.core.quota.KeyQuota;
 import io.trivet.core.quota.QuotaRule;
 import io.trivet.core.sharing.SharedKeyRules;
 import io.trivet.core.topology.DiskLevel;
+import java.util.List;
 import java.util.Optional;
 
 /** Runs successive write batches on one key. */
@@ -67,11 +70,15 @@ final class WriteBatchFixture {
     }
 
     void fillDisks() {
-        batch.limitGrowth(DiskLevel.FULL, QuotaRule.NONE);
+        batch.limitGrowth(DiskLevel.FULL, KeyQuota.NONE);
     }
 
     void fillQuota(QuotaRule rule) {
-        batch.limitGrowth(DiskLevel.OK, rule);
+        fillQuota(rule, false);
+    }
+
+    void fillQuota(QuotaRule rule, boolean hasAllowance) {
+        batch.limitGrowth(DiskLevel.OK, new KeyQuota(rule, growth -> hasAllowance));
     }
 
     void keepHistory(HistoryRule rule) {
@@ -96,6 +103,14 @@ final class WriteBatchFixture {
         WriteReply reply = reply(tentative.apply(operation, true));
         batch.adopt(tentative.toRow(recorded -> false).state(), CommitInfo.NONE);
         return reply;
+    }
+
+    /** Asks for an intent. Without a write, the transaction only reads the key. */
+    OperationOutcome claim(Optional<Operation.Action> write) {
+        TransactionStep step = new TransactionStep.WriteIntent(
+                9, 200, Optional.empty(), write, new TransactionStep.Query(List.of(), 0));
+        return new IntentApplier(batch, OperationId.NONE, answered -> false, true)
+                .apply(operation(++ids, step, Precondition.NONE), step);
     }
 
     WriteReply apply(Operation.Action action) {

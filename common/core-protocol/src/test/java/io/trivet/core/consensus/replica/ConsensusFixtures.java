@@ -221,6 +221,11 @@ public final class ConsensusFixtures {
         }
 
         @Override
+        public Future<ListPage> listRows(int partition, KeySpan span, int limit) {
+            return later(storage.listRows(partition, span, limit));
+        }
+
+        @Override
         public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
             return later(storage.list(partitions, span, limit, valueBytes));
         }

@@ -166,6 +166,19 @@ public final class InMemoryRows {
         return new ReplicaStorage.ListPage(all.subList(0, count), count < all.size());
     }
 
+    public ReplicaStorage.ListPage listRows(int partition, KeySpan span, int limit) {
+        List<ListedKey> all = entries(partition).stream()
+                .filter(entry -> span.contains(entry.key()))
+                .limit(limit + 1L)
+                .map(entry -> entry.row().state().intent().isPresent()
+                        ? ListedKey.doubtful(entry.key())
+                        : ListedKey.withHistory(entry.key(), entry.row().state()))
+                .toList();
+        List<ListedKey> page = all.subList(0, Math.min(limit, all.size()));
+        page.forEach(item -> requireReadable(partition, item.key()));
+        return new ReplicaStorage.ListPage(page, all.size() > limit);
+    }
+
     private Optional<InMemoryPartition> stored(int partition) {
         return Optional.ofNullable(partitions.get(partition));
     }

@@ -61,6 +61,11 @@ public final class InMemoryStorage implements ReplicaStorage {
     }
 
     @Override
+    public Future<ListPage> listRows(int partition, KeySpan span, int limit) {
+        return Future.succeededFuture(rows.listRows(partition, span, limit));
+    }
+
+    @Override
     public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
         return Future.succeededFuture(rows.list(partitions, span, limit, valueBytes));
     }

@@ -10,6 +10,7 @@ import static io.trivet.core.data.TestRows.tombstone;
 import static io.trivet.core.data.TestRows.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.protocol.KeySelection;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
@@ -28,6 +29,7 @@ import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.StoredHistory;
 import io.trivet.core.data.TestRows;
+import io.trivet.core.quota.QuotaUse;
 import io.trivet.fixture.Waits;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -126,6 +128,33 @@ public abstract class StorageContract {
                 assertEquals(expected, page.items());
             }
         }
+    }
+
+    @Test
+    void listsEveryRowForAQuota() {
+        Row.Entry expired = expiringAt("b", new KeyState.Content.Value(Bytes.utf8("old"), ""), 5);
+        Row.Entry deleted = expiringAt("c", KeyState.Content.TOMBSTONE, KeyState.NEVER);
+        commit(entry("a", 1, 1, "v"), expired, deleted, entry("d", 1, 1, "v"));
+
+        ReplicaStorage.ListPage page = await(store().listRows(P, KeySpan.of(Bytes.EMPTY, Bytes.utf8("a")), 2));
+        assertEquals(
+                List.of(new QuotaUse(1, 4, 0, 0, 0), new QuotaUse(0, 1, 0, 1, 1)),
+                page.items().stream().map(QuotaUse::of).toList());
+        assertTrue(page.hasMore());
+    }
+
+    private static Row.Entry expiringAt(String key, KeyState.Content content, long expiresAt) {
+        Row plain = entry(key, 1, 1, "").row();
+        long version = content.isValue() ? 1 : 0;
+        KeyState state = new KeyState(
+                content,
+                plain.stamp(),
+                version,
+                expiresAt,
+                4,
+                plain.state().clock(),
+                plain.state().recent());
+        return new Row.Entry(Bytes.utf8(key), new Row(plain.stamp(), state));
     }
 
     public static Row.Entry withIntent(Row.Entry plain, StoredHistory history) {
