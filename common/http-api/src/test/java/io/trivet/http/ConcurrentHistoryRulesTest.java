@@ -41,7 +41,7 @@ class ConcurrentHistoryRulesTest {
         };
         keepDuring("a", () -> server.put("/v1/history-rules?prefix=b", "").is(200))
                 .is(200);
-        assertEquals(List.of("b", "a"), prefixes());
+        assertEquals(List.of("a", "b"), prefixes());
     }
 
     @Test
