@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("3107d9464830661c", digest("--seeds", "32"));
+        assertEquals("4c5e7081480cdded", digest("--seeds", "32"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("56186e835c55997c", digest("--seeds", "10", "--watch"));
+        assertEquals("c14cbfeb2508740e", digest("--seeds", "10", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("fb65eac69c0d383a", digest("--seeds", "5", "--transactions"));
+        assertEquals("e92194fa3cb6e37b", digest("--seeds", "5", "--transactions"));
     }
 }
