@@ -48,7 +48,7 @@ final class FaultsDocumentTest {
         assertEquals(List.of(), RepositoryFiles.findAll(source, "^" + condition), source + " has a condition.");
         assertTrue(
                 Stream.of(Files.readString(source).split("\n\n"))
-                        .filter(member -> member.matches("(?s).*@(Parameterized)?Test\\b.*"))
+                        .filter(member -> member.matches("(?s).*@(Parameterized)?Test(Factory)?\\b.*"))
                         .anyMatch(test -> !test.matches("(?s).*" + condition + ".*")),
                 "Every test of " + source + " has a tag or a condition.");
     }

@@ -71,10 +71,7 @@ public final class ResourceUse {
 
     public void sampleNode(String name, long processId) throws IOException {
         String pid = Long.toString(processId);
-        String histogram = Stream.generate(() -> SHELL.run(List.of(JCMD, pid, "GC.class_histogram")))
-                .limit(COLLECTIONS)
-                .min(Comparator.comparing(ResourceUse::heapBytes))
-                .orElseThrow();
+        String histogram = liveHistogram(pid);
         int number = add(name + HEAP, pid, heapBytes(histogram) / 1_024);
         Files.writeString(histograms.resolve(name + "-" + pid + "-" + number + ".txt"), histogram);
         String status = Files.readString(Path.of("/proc", pid, "status"));
@@ -83,6 +80,17 @@ public final class ResourceUse {
         try (Stream<Path> descriptors = Files.list(Path.of("/proc", pid, "fd"))) {
             add(name + " connections and files", pid, descriptors.count());
         }
+    }
+
+    public static long liveHeapBytes(long processId) {
+        return heapBytes(liveHistogram(Long.toString(processId)));
+    }
+
+    private static String liveHistogram(String pid) {
+        return Stream.generate(() -> SHELL.run(List.of(JCMD, pid, "GC.class_histogram")))
+                .limit(COLLECTIONS)
+                .min(Comparator.comparing(ResourceUse::heapBytes))
+                .orElseThrow();
     }
 
     static String threadDump(long processId) {
