@@ -223,8 +223,17 @@ final class HttpTestServer implements AutoCloseable {
         workers.clockAhead.set(0);
         gatewayAheadMillis = 0;
         backend.answered.clear();
-        client.close();
+        reconnect();
+    }
+
+    /** Replaces the connection that {@link #call} uses. */
+    void reconnect() {
+        disconnect();
         client = connect();
+    }
+
+    void disconnect() {
+        client.close();
     }
 
     RawHttpResponse get(String target, String... headers) {
@@ -252,8 +261,7 @@ final class HttpTestServer implements AutoCloseable {
         RawHttpResponse response =
                 client.send(request(method, target, bytes, headers)).read();
         if (response.header("connection").filter("close"::equals).isPresent()) {
-            client.close();
-            client = connect();
+            reconnect();
         }
         return response;
     }
