@@ -110,12 +110,6 @@ public record Operation(
                 return Long.parseLong(bytes.text());
             }
 
-            /** An absent key counts as 0. Throws if the value is not a number, or if the sum overflows. */
-            public long addTo(KeyState.Content content) {
-                return Math.addExact(
-                        content.value().map(Increment::parseDecimal).orElse(0L), delta);
-            }
-
             public boolean hasMin() {
                 return min != NO_MIN;
             }

@@ -234,7 +234,9 @@ public final class WriteBatchApplier {
     private OperationOutcome increment(Operation operation, boolean mayBeDuplicate, Action.Increment increment) {
         long sum;
         try {
-            sum = increment.addTo(state.content());
+            long before =
+                    state.content().value().map(Action.Increment::parseDecimal).orElse(0L);
+            sum = Math.addExact(before, increment.delta());
         } catch (NumberFormatException | ArithmeticException notANumber) {
             return decline(operation, mayBeDuplicate, Kind.NOT_A_NUMBER);
         }
