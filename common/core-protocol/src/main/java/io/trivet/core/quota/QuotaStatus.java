@@ -17,6 +17,12 @@ public record QuotaStatus(Quota quota, QuotaUse use, Optional<QuotaUse> addedWhi
     /** A limit for the keys also limits the tombstones, but loosely, because a queue or a lock leaves many. */
     private static final int DELETED_KEYS_PER_KEY = 100;
 
+    /** A tombstone takes about this much on a disk, however short its key is. */
+    private static final int BYTES_PER_DELETED_KEY = 256;
+
+    /** Even a small limit for the size leaves room for the tombstones of a slow queue. */
+    private static final int MIN_DELETED_KEYS = 10_000;
+
     public boolean isCounted() {
         return addedWhileCounting.isEmpty();
     }
@@ -31,7 +37,11 @@ public record QuotaStatus(Quota quota, QuotaUse use, Optional<QuotaUse> addedWhi
     }
 
     private long percentOfDeletedKeys(QuotaUse part) {
-        return percentOf(part.deletedKeys(), quota.maxKeys()) / DELETED_KEYS_PER_KEY;
+        // The live keys raise the bound, so that a team can delete half of its tiny keys to make room.
+        long bound = Math.max(MIN_DELETED_KEYS, quota.maxBytes() / BYTES_PER_DELETED_KEY) + use.keys();
+        return Math.max(
+                quota.maxBytes() == Quota.NO_LIMIT ? 0 : percentOf(part.deletedKeys(), bound),
+                percentOf(part.deletedKeys(), quota.maxKeys()) / DELETED_KEYS_PER_KEY);
     }
 
     private long percentOfKeys(QuotaUse part) {

@@ -145,6 +145,26 @@ class QuotaRuleTest {
     }
 
     @Test
+    void aLimitForTheSizeAlsoLimitsTheTombstonesOfShortKeys() {
+        assertEquals(QuotaRule.NONE, ruleForTinyKeys(4 << 20, 0, 16_383));
+        assertEquals(QuotaRule.NO_GROWTH, ruleForTinyKeys(4 << 20, 0, 16_384));
+        assertEquals(QuotaRule.NONE, ruleForTinyKeys(100 << 10, 0, 9_999), "A small quota can hold a queue.");
+        assertEquals(QuotaRule.NONE, ruleForTinyKeys(Quota.NO_LIMIT, 0, 1_000_000));
+    }
+
+    @Test
+    void deletingHalfOfManyTinyKeysMakesRoom() {
+        assertEquals(QuotaRule.NO_GROWTH, ruleForTinyKeys(4_000_000, 200_000, 0));
+        assertEquals(QuotaRule.NONE, ruleForTinyKeys(4_000_000, 100_000, 100_000));
+    }
+
+    /** Each key has 8 bytes, and each value has 12. */
+    private static QuotaRule ruleForTinyKeys(long maxBytes, long live, long deleted) {
+        QuotaUse use = new QuotaUse(live, 20 * live + 8 * deleted, 0, deleted, 8 * deleted);
+        return new QuotaStatus(new Quota(Bytes.utf8("a/"), maxBytes, 1_000_000), use, Optional.empty()).rule();
+    }
+
+    @Test
     void theRetryOfAnAppliedWriteGetsItsReply() {
         Operation first = operation(1, put("a"), Precondition.NONE);
         OperationOutcome applied = key.send(first, true);
