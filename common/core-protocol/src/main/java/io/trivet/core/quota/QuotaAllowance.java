@@ -4,6 +4,8 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.limit.Limit;
 import io.trivet.core.limit.LimitName;
 import io.trivet.core.limit.LimitRegistry;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * The room that one partition has beyond a full quota, so that the team can clean up. It is measured from its first
@@ -15,6 +17,10 @@ public final class QuotaAllowance {
 
     private final LimitRegistry scope;
     private final Limit limit;
+
+    /** The writes that are not chosen yet. Without them, all concurrent writes would find the allowance unused. */
+    private final Map<Bytes, Long> granted = new HashMap<>();
+
     private QuotaUse grown = QuotaUse.NONE;
 
     public QuotaAllowance(LimitRegistry scope) {
@@ -24,21 +30,26 @@ public final class QuotaAllowance {
 
     /** The last write may exceed the limit, so that a value of any size can be restored. */
     public boolean take(QuotaRule rule, Bytes key, QuotaUse growth) {
+        limit.set(granted.values().stream().reduce(bytesOf(rule, grown), Long::sum));
         if (!limit.hasRoom(1)) {
             limit.overflow();
             return false;
         }
-        // Count the write before it is chosen. Otherwise all concurrent writes would find the allowance unused.
-        limit.add(key.length() + bytesOf(rule, growth));
+        granted.merge(key, key.length() + bytesOf(rule, growth), Long::sum);
         return true;
     }
 
-    public void onChange(QuotaUse change) {
+    public void onChange(Bytes key, QuotaUse change) {
+        // An intent changes nothing until its transaction commits.
+        if (!change.equals(QuotaUse.NONE)) {
+            granted.remove(key);
+        }
         grown = grown.plus(change);
     }
 
     /** Forgets the granted writes that were not chosen. */
     public void refresh(QuotaRule rule) {
+        granted.clear();
         limit.set(bytesOf(rule, grown));
     }
 

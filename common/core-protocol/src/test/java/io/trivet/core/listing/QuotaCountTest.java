@@ -10,11 +10,16 @@ import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.TransactionStep;
 import io.trivet.core.quota.PartitionUse;
+import io.trivet.core.quota.QuotaStatus;
 import io.trivet.core.quota.QuotaUse;
 import io.trivet.core.quota.counting.LaneQuotas;
+import io.trivet.core.routing.GatewayRequest;
+import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.topology.Quota;
+import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,14 +28,16 @@ import org.junit.jupiter.api.Test;
 class QuotaCountTest {
     private static final Bytes PREFIX = Bytes.utf8("q/");
 
+    private static final Quota QUOTA = new Quota(PREFIX, 1, 1);
+    private static final UUID LEASE = new UUID(1, 1);
+    private static final Action ACQUIRE = new Action.Acquire(LEASE, "me", 1, 60_000, 0);
+
     private final ListingCluster cluster = new ListingCluster(3, 1);
     private final LaneQuotas quotas = new LaneQuotas(cluster.scheduler);
 
     @BeforeEach
     void setQuota() {
-        cluster.lane(0)
-                .applyMap(
-                        cluster.map.nextVersion().quota(new Quota(PREFIX, 1, 1)).build());
+        cluster.lane(0).applyMap(cluster.map.nextVersion().quota(QUOTA).build());
     }
 
     private PartitionUse report() {
@@ -118,6 +125,67 @@ class QuotaCountTest {
         assertEquals(counted(1, 4, 1), reportAfter(4));
         cluster.put("q/b", "12");
         assertEquals(counted(2, 9), report());
+    }
+
+    @Test
+    void aMassExpiryDoesNotHoldUpTheCountsOfOtherQuotas() {
+        // Each write takes a millisecond, so all values expire together.
+        IntStream.range(0, 2_500).forEach(i -> cluster.write("q/" + i, new Action.Put(PREFIX, "", 2_500 - i)));
+        Quota other = new Quota(Bytes.utf8("r/"), 1, 1);
+        cluster.lane(0)
+                .applyMap(cluster.lane(0)
+                        .map()
+                        .orElseThrow()
+                        .nextVersion()
+                        .quota(other)
+                        .build());
+        report();
+        assertTrue(quotas.report(cluster.lane(0)).get(other.prefix()).get(0).counted(), "It waits for no delete.");
+
+        cluster.write("r/a", new Action.Put(PREFIX, "", 1));
+        long deletedFirst = 0;
+        for (int millis = 0; millis < 1_000 && deletedKeys(other) == 0; millis++) {
+            deletedFirst = deletedKeys(QUOTA);
+            cluster.scheduler.advance(1);
+        }
+        assertEquals(1, deletedKeys(other));
+        assertEquals(1_000, deletedFirst, "A later count waits for one page of deletes.");
+        assertEquals(2_500, reportAfter(3).use().deletedKeys());
+    }
+
+    private long deletedKeys(Quota quota) {
+        return quotas.report(cluster.lane(0)).get(quota.prefix()).get(0).use().deletedKeys();
+    }
+
+    @Test
+    void aLockLoopDoesNotUseUpTheAllowance() {
+        fillQuota();
+        report();
+        for (int cycle = 0; cycle < 1_000; cycle++) {
+            cluster.write("q/lock", ACQUIRE);
+            cluster.write("q/lock", new Action.Release(LEASE));
+        }
+    }
+
+    @Test
+    void locksWaitForTheAllowanceOfANewLeader() {
+        fillQuota();
+        List<Future<GatewayResult>> locks = IntStream.range(0, 100)
+                .mapToObj(i -> cluster.gateway.submit(GatewayRequest.of(Bytes.utf8("q/" + i), ACQUIRE)))
+                .toList();
+        cluster.scheduler.advance(900);
+        assertTrue(locks.stream().noneMatch(Future::isComplete));
+        reportAfter(2);
+        assertTrue(locks.stream().allMatch(Future::succeeded));
+        assertEquals(
+                16,
+                locks.stream()
+                        .filter(lock -> lock.result() instanceof GatewayResult.Done)
+                        .count());
+    }
+
+    private void fillQuota() {
+        cluster.quotas = List.of(new QuotaStatus(QUOTA, new QuotaUse(1, 1, 0, 0, 0), Optional.empty()));
     }
 
     @Test

@@ -69,7 +69,7 @@ class QuotaFloodTest {
     }
 
     static IntStream seeds() {
-        // In seed 118, a new leader admits many locks with long names before its first report.
+        // In seed 118, a new leader gets many locks with long names at once.
         IntStream first = IntStream.range(0, Integer.getInteger("seeds", 3 * Flood.values().length));
         return IntStream.concat(first, IntStream.of(118));
     }

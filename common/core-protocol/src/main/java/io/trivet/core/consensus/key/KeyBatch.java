@@ -13,6 +13,7 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TransactionStep;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.quota.KeyQuota;
 import io.trivet.core.quota.QuotaRule;
 import io.trivet.core.sharing.SharedKeyRules;
@@ -35,6 +36,7 @@ final class KeyBatch {
     private final ValueMemory memory;
     private final List<PendingOperation> operations = new ArrayList<>();
     private KeyState stateForReads;
+    private boolean awaitsAllowance;
 
     KeyBatch(KeyContext context, Bytes key, ChosenRow before, PartitionMetadata metadata) {
         this.leadership = context.leadership();
@@ -55,6 +57,8 @@ final class KeyBatch {
             QuotaRule rule = QuotaRule.of(key, leadership.env().client().quotas());
             KeyQuota quota =
                     new KeyQuota(rule, growth -> context.sent().observers().allowBeyondQuota(key, growth));
+            awaitsAllowance =
+                    rule != QuotaRule.NONE && !context.sent().observers().countQuotas();
             writes.limitGrowth(leadership.proposer().space().level(), quota);
         }
         if (shared.isEmpty()) {
@@ -84,7 +88,9 @@ final class KeyBatch {
             if (pending.checkDeadline(leadership.nowMillis())) {
                 operations.add(pending);
                 if (!pending.isRead()) {
-                    pending.setOutcome(apply(pending.request()));
+                    OperationOutcome outcome = apply(pending.request());
+                    boolean mayFitSoon = awaitsAllowance && outcome.equals(Rejected.DISK_FULL);
+                    pending.setOutcome(mayFitSoon ? Rejected.overloaded(LimitName.QUOTA_ALLOWANCE) : outcome);
                     respondIfRejected(pending);
                 }
             }

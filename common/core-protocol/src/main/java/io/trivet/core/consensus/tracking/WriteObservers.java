@@ -41,6 +41,10 @@ public final class WriteObservers {
 
         default void onPurged(Bytes key, Row tombstone) {}
 
+        default boolean countsQuota() {
+            return false;
+        }
+
         /** Whether the key may grow by this much, although one of its quotas is full. */
         default boolean allowsBeyondQuota(Bytes key, QuotaUse growth) {
             return true;
@@ -98,8 +102,13 @@ public final class WriteObservers {
         observers.forEach(observer -> observer.onPurged(key, tombstone));
     }
 
+    /** False until a new leader's first report about its quotas, which adds the observers that keep the allowances. */
+    public boolean countQuotas() {
+        return observers.stream().anyMatch(Observer::countsQuota);
+    }
+
     public boolean allowBeyondQuota(Bytes key, QuotaUse growth) {
-        return observers.stream().allMatch(observer -> observer.allowsBeyondQuota(key, growth));
+        return countQuotas() && observers.stream().allMatch(observer -> observer.allowsBeyondQuota(key, growth));
     }
 
     public void onChosen(Bytes key, Row row) {

@@ -37,6 +37,7 @@ final class PrefixCounter implements WriteObservers.Observer {
     private Optional<Count> running = Optional.empty();
     private long turn = Long.MIN_VALUE;
     private long queryMillis;
+    private int deletesLeft;
 
     PrefixCounter(Leader leader, Bytes prefix) {
         this.leader = leader;
@@ -73,6 +74,11 @@ final class PrefixCounter implements WriteObservers.Observer {
                 .map(QuotaStatus::rule)
                 .findAny()
                 .orElse(QuotaRule.NONE);
+    }
+
+    @Override
+    public boolean countsQuota() {
+        return true;
     }
 
     @Override
@@ -131,7 +137,7 @@ final class PrefixCounter implements WriteObservers.Observer {
     }
 
     private void add(Bytes key, QuotaUse change) {
-        allowance.ifPresent(used -> used.onChange(change));
+        allowance.ifPresent(used -> used.onChange(key, change));
         last.add(key, change);
         running.ifPresent(count -> count.add(key, change));
     }
@@ -148,6 +154,8 @@ final class PrefixCounter implements WriteObservers.Observer {
         count.uncounted = Optional.of(KeySpan.of(prefix, Bytes.EMPTY));
         running = Optional.of(count);
         queryMillis = 0;
+        // The other quotas wait for this count. After a failover, they all wait for their first one.
+        deletesLeft = isCounted() ? PAGE_KEYS : 0;
         return FutureSequence.repeat(
                         count.uncounted.get(), span -> query(storage, span).compose(count::addPage))
                 .onSuccess(done -> last = count)
@@ -163,8 +171,13 @@ final class PrefixCounter implements WriteObservers.Observer {
     /** An expired value counts until it is deleted, and the next sweep may be minutes away. */
     private Future<Void> deleteExpired(List<ListedKey> items) {
         long now = leader.leadership().wallClockMillis();
+        List<ListedKey> expired = items.stream()
+                .filter(item -> expiryOf(item) <= now)
+                .limit(deletesLeft)
+                .toList();
+        deletesLeft -= expired.size();
         return FutureSequence.forEachInBatches(
-                items.stream().filter(item -> expiryOf(item) <= now).toList(),
+                expired,
                 item -> leader.cache().expire(item.key()).<Void>mapEmpty().recover(KeyInDoubtException::skip));
     }
 
