@@ -67,7 +67,7 @@ public final class ServerMetrics {
                     label);
             metrics.gauge(
                     "limit.stuck.seconds",
-                    "Time for which a limit has refused work without any change of its use",
+                    "Time for which a limit has refused work without giving anything back",
                     () -> limits.named(name).mapToLong(Limit::stuckMillis).max().orElse(0) / 1_000.0,
                     label);
         }

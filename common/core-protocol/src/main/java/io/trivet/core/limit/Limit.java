@@ -17,7 +17,8 @@ public final class Limit {
     private final LimitName name;
     private final long max;
     private final AtomicLong used = new AtomicLong();
-    private volatile long firstRefusalAt = NOT_REFUSING;
+    private volatile long usedAtFirstRefusal = NOT_REFUSING;
+    private volatile long firstRefusalAt;
     private volatile long lastRefusalAt;
 
     Limit(LimitRegistry owner, LimitName name, long max) {
@@ -53,15 +54,13 @@ public final class Limit {
             refuse();
             return false;
         }
-        onChange();
         return true;
     }
 
     /** Counts an amount without a check. */
     public void add(long amount) {
-        if (amount != 0) {
-            used.addAndGet(amount);
-            onChange();
+        if (amount != 0 && used.addAndGet(amount) < usedAtFirstRefusal) {
+            usedAtFirstRefusal = NOT_REFUSING;
         }
     }
 
@@ -74,17 +73,12 @@ public final class Limit {
         add(amount - used());
     }
 
-    private void onChange() {
-        if (firstRefusalAt != NOT_REFUSING) {
-            firstRefusalAt = NOT_REFUSING;
-        }
-    }
-
     /** Counts that work was rejected, dropped or delayed for lack of room. Returns the name for the error. */
     public LimitName refuse() {
         long now = owner.nowMillis();
-        if (firstRefusalAt == NOT_REFUSING || now - lastRefusalAt > FORGET_REFUSALS_MILLIS) {
+        if (!isRefusing(now)) {
             firstRefusalAt = now;
+            usedAtFirstRefusal = used();
         }
         lastRefusalAt = now;
         owner.countRefusal(name);
@@ -97,12 +91,16 @@ public final class Limit {
     }
 
     /**
-     * Returns for how long the limit has refused work without any change of its use. Mere overload keeps this near
-     * zero, because finished work makes room for new work all the time.
+     * Returns for how long the limit has refused work without giving anything back. Mere overload keeps this near
+     * zero, because finished work makes room for new work all the time. Small messages that come and go on top of a
+     * leak do not hide it. A limit that is half empty refuses only what is too large, which is not a fault.
      */
     public long stuckMillis() {
-        long since = firstRefusalAt;
-        boolean isRefusing = since != NOT_REFUSING && owner.nowMillis() - lastRefusalAt <= FORGET_REFUSALS_MILLIS;
-        return isRefusing && used() > 0 && name.use() != LimitName.Use.HELD ? Math.max(0, lastRefusalAt - since) : 0;
+        boolean isStuck = isRefusing(owner.nowMillis()) && used() > max / 2 && name.use() != LimitName.Use.HELD;
+        return isStuck ? Math.max(0, lastRefusalAt - firstRefusalAt) : 0;
+    }
+
+    private boolean isRefusing(long now) {
+        return usedAtFirstRefusal != NOT_REFUSING && now - lastRefusalAt <= FORGET_REFUSALS_MILLIS;
     }
 }

@@ -39,7 +39,18 @@ class LimitTest {
     }
 
     @Test
+    void workThatComesAndGoesDoesNotHideALeak() {
+        limit.add(2);
+        refuseForSeconds(5);
+        limit.add(1);
+        limit.release(1);
+
+        assertEquals(5_000, limit.stuckMillis());
+    }
+
+    @Test
     void isNotStuckIfItOnlyRefusesRequestsThatNeverFit() {
+        limit.add(1);
         refuseForSeconds(5);
 
         assertEquals(0, limit.stuckMillis());

@@ -69,7 +69,7 @@ final class ScanThrottle {
     <T> Future<T> submit(BooleanSupplier hasEnded, Supplier<Future<T>> scan) {
         Promise<T> promise = Promise.promise();
         if (!running.hasRoom(1)) {
-            running.refuse();
+            running.overflow();
         }
         waiting.add(new Scan(hasEnded, this::isIdle, promise, () -> {
             long startMillis = scheduler.nowMillis();
