@@ -47,7 +47,7 @@ final class DamageMutants {
             Mutant.of(
                     "D3: the keys in doubt fill the cache",
                     Scenario.MANY_KEYS_IN_DOUBT,
-                    in("KeyCache").remove("|| isInDoubt(queue.key())")),
+                    in("KeyCache").remove("|| failedToLoad(queue)")),
             Mutant.of(
                     "D4: an unreadable row counts as absent",
                     Scenario.KEY_IN_DOUBT,

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.consensus.cache.KeyCache;
 import io.trivet.core.consensus.key.ValueMemory;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationOutcome.Found;
@@ -64,6 +65,22 @@ class FullMemoryTest {
 
         memory.release(LIMIT + 1);
         assertEquals(LARGE_BYTES, valueBytes(send("large", new Action.Get())));
+    }
+
+    @Test
+    void aKeyThatFoundNoMemoryLeavesTheCache() {
+        send("large", new Action.Get());
+        cluster.scheduler.advance(ConsensusSettings.Times.DEFAULT.quorumTimeoutMillis());
+        for (int i = 0; i < ConsensusSettings.Cache.DEFAULT.keys(); i++) {
+            // The second read ends the key's probation.
+            send("absent" + i, new Action.Get());
+            send("absent" + i, new Action.Get());
+        }
+
+        KeyCache cache =
+                cluster.replica().activeLeader(ThreeReplicas.P).orElseThrow().cache();
+        assertFalse(cache.dirtyKeys().contains(Bytes.utf8("large")));
+        memory.release(LIMIT + 1);
     }
 
     private Future<OperationResponse> send(String key, Action action) {
