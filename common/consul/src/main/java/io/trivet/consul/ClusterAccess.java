@@ -111,7 +111,8 @@ final class ClusterAccess {
             if (result instanceof GatewayResult.Found found) {
                 return found.row().flatMap(row -> ListedKey.of(key, row, true));
             }
-            throw UNAVAILABLE;
+            ProblemException problem = OutcomeMapper.notRead(result);
+            throw ProblemException.hasType(problem, ProblemType.OVERLOADED) ? problem : UNAVAILABLE;
         });
     }
 

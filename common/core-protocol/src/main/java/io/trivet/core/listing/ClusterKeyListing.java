@@ -282,6 +282,7 @@ public final class ClusterKeyListing implements KeyListing {
                         retry(partitions);
                     })
                     .onSuccess(page -> {
+                        lastFailure = "";
                         merger.add(page);
                         List<Integer> unserved = partitions.stream()
                                 .filter(page.unservedPartitions()::contains)

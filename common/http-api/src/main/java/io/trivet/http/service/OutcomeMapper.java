@@ -81,10 +81,7 @@ public final class OutcomeMapper {
         if (result instanceof GatewayResult.Found found) {
             return found;
         }
-        NotApplied refusal = result instanceof NotApplied notApplied
-                ? notApplied
-                : new NotApplied(result.id(), GatewayResult.Reason.DEADLINE);
-        throw withId(notRead(refusal), result.id());
+        throw withId(notRead(result), result.id());
     }
 
     /** Turns an {@link UnavailableException} into a 503 and leaves other failures unchanged. */
@@ -254,7 +251,10 @@ public final class OutcomeMapper {
                         + " If none can return, run 'trivet scrub --resolve', which keeps the newest readable value.");
     }
 
-    private static ProblemException notRead(NotApplied refusal) {
+    public static ProblemException notRead(GatewayResult result) {
+        NotApplied refusal = result instanceof NotApplied notApplied
+                ? notApplied
+                : new NotApplied(result.id(), GatewayResult.Reason.DEADLINE);
         GatewayResult.Reason reason = refusal.reason();
         if (reason == GatewayResult.Reason.DAMAGED) {
             return damaged();
