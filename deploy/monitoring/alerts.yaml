@@ -165,11 +165,11 @@ groups:
           summary: Partitions have failed over {{ $value | printf "%.0f" }} times in 30 minutes.
           runbook: docs/how-to/monitor.md#trivetfailoverstorm
 
-      # A renewal that finds its reserved places taken is not rejected, but waits in the queue.
+      # The other limits delay work, or close connections.
       - alert: TrivetOverloaded
         expr: |
           sum by (cluster, namespace, job, node) (
-            rate(trivet_limit_refusals_total{limit=~"http-.*|memory|gateway-operations", limit!~"http-renewal.*"}[5m]))
+            rate(trivet_limit_refusals_total{limit=~"http-(queue|.*requests|transfers|snapshots|memory|request-memory|large-bodies)|memory|gateway-operations"}[5m]))
           / sum by (cluster, namespace, job, node) (rate(trivet_http_requests_seconds_count[5m])) > 0.01
         for: 10m
         labels: {severity: warning}
