@@ -61,7 +61,7 @@ final class ClusterBus {
         try {
             Vertx.builder()
                     .with(options(address))
-                    .withTransport(SameEventLoopTransport.of(local, tls, this::lookForExits))
+                    .withTransport(SameEventLoopTransport.of(local, tls, environment.limits(), this::lookForExits))
                     .withClusterManager(manager)
                     .buildClustered()
                     .compose(vertx -> vertx.deployVerticle(this::listen))

@@ -6,6 +6,7 @@ import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import io.trivet.transport.cluster.NodeDiscovery.JoinAttempt;
 import io.trivet.transport.port.HazelcastPortGuard;
 import io.trivet.transport.port.HazelcastVersionException;
+import io.trivet.transport.port.PortLimits;
 import io.trivet.transport.port.TlsPort;
 import java.util.Optional;
 import java.util.Set;
@@ -33,11 +34,13 @@ final class HazelcastMember {
 
     private final ClusterConnection.Environment environment;
     private final ClusterBus bus;
+    private final PortLimits portLimits;
     private final CountDownLatch stopping = new CountDownLatch(1);
 
     HazelcastMember(ClusterConnection.Environment environment, ClusterBus bus) {
         this.environment = environment;
         this.bus = bus;
+        this.portLimits = HazelcastPortGuard.newLimits(environment.limits());
     }
 
     /** Blocks until {@link #stop}. A node that knows its cluster keeps trying, because it can serve meanwhile. */
@@ -79,7 +82,8 @@ final class HazelcastMember {
                             environment.session(),
                             attempt,
                             bus.address().port()),
-                    tls);
+                    tls,
+                    portLimits);
             // Hazelcast starts alone if no node answers, and also if all nodes refuse this node's certificate.
             String message = hazelcast.getCluster().getMembers().size() > 1
                     ? "Joined the cluster after {} ms"

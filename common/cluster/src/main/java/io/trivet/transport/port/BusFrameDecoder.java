@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.trivet.core.limit.LimitRegistry;
 import io.vertx.core.impl.buffer.VertxByteBufAllocator;
 import java.net.SocketAddress;
 import java.util.Optional;
@@ -35,8 +36,8 @@ public final class BusFrameDecoder extends SimpleChannelInboundHandler<ByteBuf> 
     }
 
     /** A handler for the listening socket that adds a decoder to each accepted connection, behind TLS. */
-    static ChannelHandler installer(Optional<TlsPort> tls) {
-        PortLimits limits = new PortLimits("BUS_PORT", MAX_INCOMPLETE_BYTES);
+    static ChannelHandler installer(Optional<TlsPort> tls, LimitRegistry registry) {
+        PortLimits limits = new PortLimits("BUS_PORT", MAX_INCOMPLETE_BYTES, registry);
         return new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext context, Object accepted) {

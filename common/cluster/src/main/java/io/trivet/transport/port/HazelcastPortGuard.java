@@ -19,19 +19,21 @@ import com.hazelcast.internal.server.ServerConnection;
 import com.hazelcast.internal.server.ServerContext;
 import com.hazelcast.internal.server.tcp.PacketEncoder;
 import com.hazelcast.internal.server.tcp.TcpServerConnection;
+import io.trivet.core.limit.LimitRegistry;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.logging.Level;
 
 /** Adds TLS, {@link PortLimits} and the {@link HazelcastVersionCheck} to Hazelcast, which has no settings for them. */
 public final class HazelcastPortGuard extends DefaultNodeExtension {
-    private final PortLimits limits = new PortLimits("CLUSTER_PORT", BoundedPacketDecoder.MAX_INCOMPLETE_BYTES);
+    private final PortLimits limits;
 
     private final Optional<TlsPort> tls;
     private final HazelcastVersionCheck versions;
 
-    private HazelcastPortGuard(Node node, Optional<TlsPort> tls, HazelcastVersionCheck versions) {
+    private HazelcastPortGuard(Node node, Optional<TlsPort> tls, PortLimits limits, HazelcastVersionCheck versions) {
         super(node);
+        this.limits = limits;
         this.tls = tls;
         this.versions = versions;
         node.getLoggingService()
@@ -40,14 +42,19 @@ public final class HazelcastPortGuard extends DefaultNodeExtension {
                         event -> versions.onLogged(event, node.getVersion().asVersion()));
     }
 
-    public static HazelcastInstance startHazelcast(Config config, Optional<TlsPort> tls) {
+    /** A node keeps these limits while it restarts Hazelcast. */
+    public static PortLimits newLimits(LimitRegistry registry) {
+        return new PortLimits("CLUSTER_PORT", BoundedPacketDecoder.MAX_INCOMPLETE_BYTES, registry);
+    }
+
+    public static HazelcastInstance startHazelcast(Config config, Optional<TlsPort> tls, PortLimits limits) {
         HazelcastVersionCheck versions = new HazelcastVersionCheck();
         try {
             return HazelcastInstanceFactory.newHazelcastInstance(
                     config, config.getInstanceName(), new DefaultNodeContext() {
                         @Override
                         public NodeExtension createNodeExtension(Node node) {
-                            return new HazelcastPortGuard(node, tls, versions);
+                            return new HazelcastPortGuard(node, tls, limits, versions);
                         }
                     });
         } catch (RuntimeException failure) {

@@ -1,5 +1,8 @@
 package io.trivet.transport.port;
 
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import java.net.SocketAddress;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -9,20 +12,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Limits the connections of one cluster port, and the memory that their incomplete frames hold together. */
-final class PortLimits {
+public final class PortLimits {
     /** Two connections for each of 1,000 nodes. */
     static final int MAX_CONNECTIONS = 2_048;
 
     private static final Logger LOG = LoggerFactory.getLogger(PortLimits.class);
 
     private final String portName;
-    private final long maxBytes;
+    private final Limit connections;
+    private final Limit reservedBytes;
     private final Set<Receiver> receivers = new HashSet<>();
 
     /** The oldest incomplete frame comes first. */
     private final Map<Receiver, Integer> reservations = new LinkedHashMap<>();
-
-    private long reservedBytes;
 
     /** The reading side of a connection. */
     interface Receiver {
@@ -32,14 +34,15 @@ final class PortLimits {
         void abort();
     }
 
-    PortLimits(String portName, long maxBytes) {
+    PortLimits(String portName, long maxBytes, LimitRegistry limits) {
         this.portName = portName;
-        this.maxBytes = maxBytes;
+        this.connections = limits.open(LimitName.NODE_CONNECTIONS, MAX_CONNECTIONS);
+        this.reservedBytes = limits.open(LimitName.NODE_FRAMES, maxBytes);
     }
 
     /** Returns false if the port is full. The caller must then close the connection. */
     synchronized boolean admit(Receiver receiver) {
-        if (receivers.size() >= MAX_CONNECTIONS) {
+        if (!connections.tryTake(1)) {
             log(receiver, "the port already has " + MAX_CONNECTIONS + " connections");
             return false;
         }
@@ -52,27 +55,30 @@ final class PortLimits {
      */
     void reserve(Receiver receiver, int bytes) {
         synchronized (this) {
-            reservedBytes += bytes - reservations.getOrDefault(receiver, 0);
+            reservedBytes.add(bytes - reservations.getOrDefault(receiver, 0));
             reservations.put(receiver, bytes);
         }
         // Outside the lock, because Hazelcast takes its own locks to close a connection.
         for (Receiver oldest = oldestIfFull(); oldest != null; oldest = oldestIfFull()) {
-            reject(oldest, "incomplete frames hold more than " + maxBytes + " bytes, and its frame is the oldest");
+            reject(oldest, reservedBytes.refuse().reached() + ", and its incomplete frame is the oldest");
         }
     }
 
     private synchronized Receiver oldestIfFull() {
-        return reservedBytes > maxBytes ? reservations.keySet().iterator().next() : null;
+        return reservedBytes.hasRoom(0)
+                ? null
+                : reservations.keySet().iterator().next();
     }
 
     synchronized void release(Receiver receiver) {
-        reservedBytes -= reservations.getOrDefault(receiver, 0);
+        reservedBytes.release(reservations.getOrDefault(receiver, 0));
         reservations.remove(receiver);
     }
 
     synchronized void remove(Receiver receiver) {
         release(receiver);
         receivers.remove(receiver);
+        connections.set(receivers.size());
     }
 
     void reject(Receiver receiver, String reason) {

@@ -15,6 +15,7 @@ import io.netty.channel.socket.InternetProtocolFamily;
 import io.netty.util.concurrent.AbstractEventExecutorGroup;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
+import io.trivet.core.limit.LimitRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.datagram.DatagramSocketOptions;
 import io.vertx.core.internal.VertxInternal;
@@ -35,20 +36,27 @@ public final class SameEventLoopTransport implements Transport, io.vertx.core.tr
     private final Transport delegate;
     private final EventLoop loop;
     private final Optional<TlsPort> tls;
+    private final LimitRegistry limits;
     private final Runnable onConnectionLost;
 
     private SameEventLoopTransport(
-            Transport delegate, EventLoop loop, Optional<TlsPort> tls, Runnable onConnectionLost) {
+            Transport delegate,
+            EventLoop loop,
+            Optional<TlsPort> tls,
+            LimitRegistry limits,
+            Runnable onConnectionLost) {
+        this.limits = limits;
         this.onConnectionLost = onConnectionLost;
         this.tls = tls;
         this.delegate = delegate;
         this.loop = loop;
     }
 
-    public static SameEventLoopTransport of(Vertx delegate, Optional<TlsPort> tls, Runnable onConnectionLost) {
+    public static SameEventLoopTransport of(
+            Vertx delegate, Optional<TlsPort> tls, LimitRegistry limits, Runnable onConnectionLost) {
         VertxInternal internal = (VertxInternal) delegate;
         return new SameEventLoopTransport(
-                internal.transport(), internal.nettyEventLoopGroup().next(), tls, onConnectionLost);
+                internal.transport(), internal.nettyEventLoopGroup().next(), tls, limits, onConnectionLost);
     }
 
     /** Only the I/O loop is shared. The event bus still accepts connections on its own thread. */
@@ -148,7 +156,7 @@ public final class SameEventLoopTransport implements Transport, io.vertx.core.tr
     @Override
     public void configure(TcpConfig options, boolean domainSocket, ServerBootstrap bootstrap) {
         // The event bus is the only server of this Vert.x, and Vert.x offers no other access to its connections.
-        bootstrap.handler(BusFrameDecoder.installer(tls));
+        bootstrap.handler(BusFrameDecoder.installer(tls, limits));
         delegate.configure(options, domainSocket, bootstrap);
     }
 

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.trivet.certs.CertificateAuthority;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.settings.HostPort;
 import io.trivet.transport.port.ClusterPortsTest;
 import io.trivet.transport.port.SameEventLoopTransport;
@@ -57,7 +58,7 @@ class ClusterLogIT {
     @Test
     void aResetOfTheEventBusIsNotAnErrorInEitherDirection() throws IOException {
         Vertx session = Vertx.builder()
-                .withTransport(SameEventLoopTransport.of(vertx, Optional.empty(), () -> {}))
+                .withTransport(SameEventLoopTransport.of(vertx, Optional.empty(), LimitRegistry.unread(), () -> {}))
                 .build();
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
             NetClient client = session.createNetClient();

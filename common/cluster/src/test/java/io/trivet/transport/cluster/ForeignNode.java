@@ -91,7 +91,8 @@ public final class ForeignNode {
                     .setRequiredMember(seeds.get(0).toString());
         }
         try {
-            return Optional.of(HazelcastPortGuard.startHazelcast(config, tls));
+            return Optional.of(HazelcastPortGuard.startHazelcast(
+                    config, tls, HazelcastPortGuard.newLimits(LimitRegistry.unread())));
         } catch (IllegalStateException notJoined) {
             return Optional.empty();
         }
@@ -105,7 +106,7 @@ public final class ForeignNode {
         try {
             Vertx clustered = Vertx.builder()
                     .with(options)
-                    .withTransport(SameEventLoopTransport.of(local, tls, () -> {}))
+                    .withTransport(SameEventLoopTransport.of(local, tls, LimitRegistry.unread(), () -> {}))
                     .withClusterManager(manager)
                     .buildClustered()
                     .await();

@@ -10,6 +10,9 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.trivet.core.data.CodecFuzzing;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
+import io.trivet.fixture.LimitAssertions;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.MessageCodec;
@@ -23,7 +26,8 @@ import org.junit.jupiter.api.Test;
 
 /** Vert.x encodes and decodes the frames, so these tests fail if an upgrade changes its format. */
 class BusFrameDecoderTest {
-    private final PortLimits limits = new PortLimits("BUS_PORT", 2_500);
+    private final LimitRegistry registry = LimitRegistry.unread();
+    private final PortLimits limits = new PortLimits("BUS_PORT", 2_500, registry);
 
     static <T> byte[] frame(MessageCodec<T, T> codec, T body) {
         MultiMap headers = MultiMap.caseInsensitiveMultiMap().add("from", "w1");
@@ -86,6 +90,8 @@ class BusFrameDecoderTest {
         assertEquals(
                 List.of(false, true, true),
                 channels.stream().map(EmbeddedChannel::isOpen).toList());
+        channels.forEach(EmbeddedChannel::close);
+        LimitAssertions.assertReachedAndLeft(registry, LimitName.NODE_FRAMES);
     }
 
     @Test
@@ -94,7 +100,11 @@ class BusFrameDecoderTest {
                 Stream.generate(this::connect).limit(PortLimits.MAX_CONNECTIONS).toList();
         assertFalse(connect().isOpen());
         channels.get(0).close();
-        assertTrue(connect().isOpen());
+        EmbeddedChannel admitted = connect();
+        assertTrue(admitted.isOpen());
+        admitted.close();
+        channels.forEach(EmbeddedChannel::close);
+        LimitAssertions.assertReachedAndLeft(registry, LimitName.NODE_CONNECTIONS);
     }
 
     @Test

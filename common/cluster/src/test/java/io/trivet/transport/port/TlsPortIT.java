@@ -104,7 +104,7 @@ class TlsPortIT {
 
     private Vertx session(TlsPort tls) {
         Vertx session = Vertx.builder()
-                .withTransport(SameEventLoopTransport.of(local, Optional.of(tls), () -> {}))
+                .withTransport(SameEventLoopTransport.of(local, Optional.of(tls), LimitRegistry.unread(), () -> {}))
                 .build();
         sessions.add(session);
         return session;

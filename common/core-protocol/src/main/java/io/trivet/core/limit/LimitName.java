@@ -29,6 +29,8 @@ public enum LimitName {
     CONSOLE_PAGES("open pages of the console", Use.HELD),
     LOCK_SIZE("bytes of the holders and waiters of one lock; the metrics show only its refusals"),
     CLIENT_HANDSHAKES("bytes of the unfinished TLS handshakes of HTTP clients on one event loop"),
+    NODE_CONNECTIONS("connections that one cluster port has accepted", Use.CACHE),
+    NODE_FRAMES("bytes of the incomplete frames on one cluster port"),
     NODE_HANDSHAKES("unfinished TLS handshakes on one cluster port"),
     OIDC_CHECKS("requests that wait for the check of a new OpenID Connect token"),
     OIDC_TOKENS("bytes of the remembered OpenID Connect tokens", Use.CACHE),
@@ -50,7 +52,7 @@ public enum LimitName {
     WATCH_POLLS("gateways that wait for the changes of one storage thread"),
     WATCH_CATCH_UPS("polls of one gateway for the watchers that catch up"),
     WATCH_SCANS("prefixes that one storage thread scans for watches that catch up"),
-    BACKUP_SESSIONS("backups that read from one storage thread"),
+    BACKUP_SESSIONS("backups that read from one storage thread", Use.HELD),
     BACKUP_CHANGES("bytes of the keys of one storage thread that have changed during backups"),
     QUOTA_ALLOWANCE("bytes that one partition has accepted beyond a full quota", Use.CACHE),
 

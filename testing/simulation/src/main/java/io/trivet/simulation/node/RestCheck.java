@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 /** Checks that the nodes of an idle cluster have given back what they took. It reads their lists of limits. */
 record RestCheck(NodeCluster cluster) {
+    private static final int METADATA_BYTES = 1_000;
     private static final int SETTLE_MILLIS = 300;
     private static final int PATIENCE_MILLIS = 70_000;
 
@@ -31,7 +32,7 @@ record RestCheck(NodeCluster cluster) {
 
     void checkWorkEnds() {
         awaitEach(
-                name -> name.use() == LimitName.Use.WORK,
+                name -> name.use() != LimitName.Use.CACHE,
                 limit -> limit.used() == 0 || awaitsLostReplica(limit),
                 "leak: %s stays at %d");
         awaitEach(name -> name.use() == LimitName.Use.CACHE, limit -> limit.used() >= 0, "%s is negative: %d");
@@ -49,7 +50,13 @@ record RestCheck(NodeCluster cluster) {
     /** Call this once absent keys have displaced all others. The rest is the metadata of the partitions. */
     void checkCachesAreEmpty(int maxKeys) {
         awaitEach(LimitName.CACHED_KEYS::equals, limit -> limit.used() <= maxKeys, "leak: %s stays at %d");
-        awaitEach(LimitName.CACHED_VALUES::equals, limit -> limit.used() < 1_000, "leak: %s stays at %d");
+        awaitEach(LimitName.CACHED_VALUES::equals, limit -> limit.used() < METADATA_BYTES, "leak: %s stays at %d");
+    }
+
+    boolean hasCachedValues() {
+        return cluster.nodes().stream()
+                .flatMap(node -> node.process().node().limits().named(LimitName.CACHED_VALUES))
+                .anyMatch(limit -> limit.used() >= METADATA_BYTES);
     }
 
     private void checkFormerOwnersAreGone(SimNode node) {
