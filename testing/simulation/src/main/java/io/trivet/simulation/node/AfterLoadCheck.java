@@ -6,6 +6,7 @@ import java.util.Optional;
 /** Ends a run: each partition must serve new keys, and the nodes must have given back what they took. */
 final class AfterLoadCheck {
     private static final int LAST_BURSTS = 4;
+    private static final int MAX_READ_ROUNDS = 10;
 
     /** Longer than a large message may wait. */
     private static final int CONGESTION_MILLIS = 6_000;
@@ -69,7 +70,10 @@ final class AfterLoadCheck {
     private void checkCachesEmptyThemselves() {
         if (!cluster.profile().hasRealLimits()) {
             int keys = cluster.profile().settings().limits().cache().keys() + 1;
-            service.readAbsentKeys(keys);
+            // A scrub or a repair may load a value again.
+            for (int round = 0; round == 0 || round < MAX_READ_ROUNDS && rest.hasCachedValues(); round++) {
+                service.readAbsentKeys(keys);
+            }
             rest.checkCachesAreEmpty(keys);
         }
     }

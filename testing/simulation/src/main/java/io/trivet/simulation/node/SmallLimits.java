@@ -41,7 +41,7 @@ record SmallLimits(boolean hasBursts, Map<LimitName, Long> ceilings, int valueBy
             Map.entry(LimitName.RPC_ADDRESS_REQUESTS, 8),
             // Each node may keep a long poll open.
             Map.entry(LimitName.RPC_RECEIVED_REQUESTS, 16),
-            Map.entry(LimitName.RPC_LARGE_BATCHES, 1)));
+            Map.entry(LimitName.RPC_LARGE_BATCHES, 3)));
 
     /** The same for the limits that hold values, in large values. */
     private static final Map<LimitName, Integer> SMALLEST_SIZES = new EnumMap<>(Map.of(
