@@ -46,12 +46,15 @@ final class ContentionLoads {
     private static void idempotencyKeysAhead(LoadRun run) {
         HttpCall write = HttpCall.of("PUT /v1/kv/" + run.prefix() + "key", "x");
         run.clients().flood(8, () -> write.withId(newId(Duration.ofSeconds(55))));
-        run.awaitSuccess(() -> {
-            Reply first = run.clients().call(write.withId(newId()));
-            long now = System.currentTimeMillis();
-            long newest = first.isOk() ? now : first.body().toJsonObject().getLong("newest_time_ms", now);
-            return write.withId(newId(Duration.ofMillis(newest - now + 2)));
-        });
+        // These clients count their responses separately, because a 400 would fail the load.
+        try (LoadClients refused = run.cluster().newClients()) {
+            run.awaitSuccess(() -> {
+                Reply first = refused.call(write.withId(newId()));
+                long now = System.currentTimeMillis();
+                long newest = first.isOk() ? now : first.body().toJsonObject().getLong("newest_time_ms", now);
+                return write.withId(newId(Duration.ofMillis(newest - now + 2)));
+            });
+        }
     }
 
     /** The waiters fill the lock, and all disconnect at one moment. */
