@@ -610,7 +610,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: operator
-          image: "trivet:1.3.0"
+          image: "trivet:2.0.0-SNAPSHOT"
           imagePullPolicy: IfNotPresent
           args:
             - operator

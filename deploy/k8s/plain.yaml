@@ -110,7 +110,7 @@ spec:
   template:
     metadata:
       annotations:
-        trivet.io/spec-hash: "ea2d4b13-c7d7-3388-b591-85866b917cff"
+        trivet.io/spec-hash: "57a82ee4-bb31-3a08-a648-805c2c597ee7"
         trivet.io/zone: "default"
       labels:
         app.kubernetes.io/component: "worker"
@@ -197,7 +197,7 @@ spec:
               optional: true
         - name: "TRIVET_REPLACE_AFTER"
           value: "45s"
-        image: "trivet:1.3.0"
+        image: "trivet:2.0.0-SNAPSHOT"
         imagePullPolicy: "IfNotPresent"
         lifecycle:
           preStop:

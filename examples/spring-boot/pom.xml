@@ -17,7 +17,7 @@
     <dependency>
       <groupId>io.trivet</groupId>
       <artifactId>trivet-spring-boot-starter</artifactId>
-      <version>1.3.0</version>
+      <version>2.0.0-SNAPSHOT</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -34,7 +34,7 @@
     <dependency>
       <groupId>io.trivet</groupId>
       <artifactId>trivet-spring-boot-starter-test</artifactId>
-      <version>1.3.0</version>
+      <version>2.0.0-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
     <dependency>

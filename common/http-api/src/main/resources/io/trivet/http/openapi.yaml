@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Trivet
-  version: 1.3.0
+  version: 2.0.0-SNAPSHOT
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -1217,7 +1217,7 @@ paths:
                     heartbeat_age_ms: 0
                     url: http://127.0.0.1:8000
                     zone: default
-                    version: 1.3.0
+                    version: 2.0.0-SNAPSHOT
                     map_version: 3
         '503': { $ref: '#/components/responses/NotDone' }
   /v1/activity:
@@ -1287,7 +1287,7 @@ paths:
                   threads: { type: string, description: The stack of each thread }
               example:
                 name: w1
-                version: 1.3.0
+                version: 2.0.0-SNAPSHOT
                 java: 17.0.13+11
                 settings: { NAME: w1, POSTGRES_PASSWORD: (hidden) }
                 metrics: trivet_leaderships 32.0
@@ -1315,7 +1315,7 @@ paths:
                     heartbeat_age_ms: 210
                     url: http://127.0.0.1:8001
                     zone: default
-                    version: 1.3.0
+                    version: 2.0.0-SNAPSHOT
                     map_version: 3
                     number: 0
                     keys: 120
@@ -1348,7 +1348,7 @@ paths:
                 heartbeat_age_ms: 210
                 url: http://127.0.0.1:8001
                 zone: default
-                version: 1.3.0
+                version: 2.0.0-SNAPSHOT
                 map_version: 3
                 number: 0
                 keys: 120
