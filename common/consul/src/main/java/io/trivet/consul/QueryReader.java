@@ -69,7 +69,8 @@ final class QueryReader {
     }
 
     private Future<List<ListedKey>> fetch(ClusterAccess cluster, Bytes after) {
-        KeySpan span = new KeySpan(query.key(), Bytes.EMPTY, Bytes.EMPTY, false, query.separator(), Bytes.EMPTY, false);
+        KeySpan span =
+                new KeySpan(query.key(), Bytes.EMPTY, Bytes.EMPTY, false, query.separator(), Bytes.EMPTY, false, 0);
         return switch (query.form()) {
             case ENTRY, RAW -> cluster.readAll(Set.of(query.key()));
             case RECURSE -> cluster.snapshot(span);

@@ -149,6 +149,7 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
                     && (expiryCutoff == EVERY_ROW) == (other.expiryCutoff == EVERY_ROW)
                     && span.reverse() == other.span.reverse()
                     && span.withDeleted() == other.span.withDeleted()
+                    && span.expiryCutoff() == other.span.expiryCutoff()
                     && partitions.equals(other.partitions);
         }
 

@@ -150,7 +150,8 @@ class ListQueryTest {
         List<Supplier<Future<ListPage>>> lists = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
             Bytes prefix = Bytes.utf8(Integer.toString(random.nextInt(random.nextBoolean() ? 20 : 200)));
-            KeySpan span = new KeySpan(prefix, Bytes.EMPTY, Bytes.EMPTY, i % 11 == 0, Bytes.EMPTY, Bytes.EMPTY, false);
+            KeySpan span =
+                    new KeySpan(prefix, Bytes.EMPTY, Bytes.EMPTY, i % 11 == 0, Bytes.EMPTY, Bytes.EMPTY, false, 0);
             List<Integer> partitions = i % 13 == 0 ? List.of(1) : ALL;
             int limit = i % 3 == 0 ? 4 : 100;
             int bytes = i % 2 * 2_000;
@@ -176,7 +177,7 @@ class ListQueryTest {
         store(0, entry("a", 1, 1, "v"), entry("b", 1, 1, "v"), entry("d", 1, 1, "v"));
         store(1, entry("c", 1, 1, "v"), entry("e", 1, 1, "v"));
         KeySpan span =
-                new KeySpan(Bytes.EMPTY, Bytes.utf8("b"), Bytes.utf8("e"), true, Bytes.EMPTY, Bytes.EMPTY, false);
+                new KeySpan(Bytes.EMPTY, Bytes.utf8("b"), Bytes.utf8("e"), true, Bytes.EMPTY, Bytes.EMPTY, false, 0);
 
         assertEquals(List.of("d", "c"), keys(await(store.list(ALL, span, 2, 0))));
         assertEquals(List.of("d"), keys(await(store.list(ALL, span, 2, 1))), "the bytes count from the highest key");
@@ -217,6 +218,8 @@ class ListQueryTest {
         store(1, entry("emptied", 1, 1, "v"));
         await(store.commit(ReplicaStorage.Write.acceptorState(1, TestRows.promised(1), true)));
         assertEquals(List.of("just", "kept", "later"), keys(list("", "", 10)), "includes recently expired keys");
+        KeySpan unexpired = KeySpan.of(Bytes.EMPTY, Bytes.EMPTY).withExpiryCutoff(now - 1);
+        assertEquals(List.of("kept", "later"), keys(await(store.list(ALL, unexpired, 10, 0))));
         assertEquals(List.of("kept", "later"), keys(await(store.listUnexpired(ALL, Bytes.EMPTY, 10, false))));
     }
 

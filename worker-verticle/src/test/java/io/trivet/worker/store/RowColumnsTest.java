@@ -75,8 +75,8 @@ class RowColumnsTest {
     @Test
     void partitionMetadata() {
         PartitionMetadata metadata =
-                new PartitionMetadata(SOME_ID, 7, STAMP, 1L << 48, Bytes.utf8("sites"), Bytes.EMPTY);
-        assertRoundTrip(PartitionMetadata.KEY, new Row(STAMP, metadata.toState(5)));
+                new PartitionMetadata(SOME_ID, 7, STAMP, 1L << 48, Bytes.utf8("sites"), Bytes.EMPTY, 5);
+        assertRoundTrip(PartitionMetadata.KEY, new Row(STAMP, metadata.toState()));
     }
 
     @Test

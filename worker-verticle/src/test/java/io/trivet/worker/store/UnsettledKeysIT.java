@@ -72,6 +72,7 @@ class UnsettledKeysIT {
         database.sql(
                 "insert into unsettled select nextval('positions'), 1, 'k' from generate_series(0, $1::int)",
                 UnsettledKeys.MAX_ENTRIES);
+        assertEquals(KeyPage.ALL_UNSETTLED, page(store), "each page would read all these entries");
         Row.Entry[] rows =
                 IntStream.range(0, 100).mapToObj(i -> entry("k" + i, 1, 1, "v")).toArray(Row.Entry[]::new);
         IntStream.rangeClosed(0, UnsettledKeys.MAX_ENTRIES / rows.length)

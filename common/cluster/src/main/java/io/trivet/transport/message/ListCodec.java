@@ -32,12 +32,13 @@ final class ListCodec {
 
     private static final int REVERSE = 1;
     private static final int WITH_DELETED = 2;
+    private static final int HAS_CUTOFF = 4;
     private static final int HAS_VALUE = 1;
     private static final int HAS_HISTORY = 2;
 
     private static final Format<Bytes> NOT_SET = always(Bytes.EMPTY);
     private static final Format<KeySpan> PLAIN_SPAN =
-            fields(KeySpan.class, BYTES, NOT_SET, NOT_SET, always(false), NOT_SET, BYTES, always(false));
+            fields(KeySpan.class, BYTES, NOT_SET, NOT_SET, always(false), NOT_SET, BYTES, always(false), always(0L));
     static final Format<KeySpan> SPAN = Formats.of(ListCodec::writeSpan, ListCodec::readSpan);
 
     static final Format<LaneQuery> PLAIN_QUERY = fields(
@@ -64,16 +65,21 @@ final class ListCodec {
         out.writeBytes(span.prefix());
         out.writeBytes(span.start());
         out.writeBytes(span.end());
-        out.writeByte((span.reverse() ? REVERSE : 0) | (span.withDeleted() ? WITH_DELETED : 0));
+        out.writeByte((span.reverse() ? REVERSE : 0)
+                | (span.withDeleted() ? WITH_DELETED : 0)
+                | (span.expiryCutoff() > 0 ? HAS_CUTOFF : 0));
         out.writeBytes(span.delimiter());
         out.writeBytes(span.after());
+        if (span.expiryCutoff() > 0) {
+            out.writeVarint(span.expiryCutoff());
+        }
     }
 
     private static KeySpan readSpan(ByteReader in) {
         Bytes prefix = in.readBytes();
         Bytes start = in.readBytes();
         Bytes end = in.readBytes();
-        int flags = in.readByte(REVERSE | WITH_DELETED);
+        int flags = in.readByte(REVERSE | WITH_DELETED | HAS_CUTOFF);
         return new KeySpan(
                 prefix,
                 start,
@@ -81,7 +87,8 @@ final class ListCodec {
                 (flags & REVERSE) != 0,
                 in.readBytes(),
                 in.readBytes(),
-                (flags & WITH_DELETED) != 0);
+                (flags & WITH_DELETED) != 0,
+                (flags & HAS_CUTOFF) != 0 ? in.readVarint() : 0);
     }
 
     private static Format<List<ListedKey>> keys(boolean extended) {

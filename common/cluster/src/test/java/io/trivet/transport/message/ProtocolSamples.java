@@ -75,7 +75,15 @@ public class ProtocolSamples extends RowSamples {
     protected KeySpan span() {
         return random.nextBoolean()
                 ? KeySpan.of(bytes(), bytes())
-                : new KeySpan(bytes(), bytes(), bytes(), random.nextBoolean(), bytes(), bytes(), false);
+                : new KeySpan(
+                        bytes(),
+                        bytes(),
+                        bytes(),
+                        random.nextBoolean(),
+                        bytes(),
+                        bytes(),
+                        false,
+                        random.nextInt(1_000));
     }
 
     private ListedKey witnessedKey() {

@@ -68,7 +68,7 @@ final class RequestFormatTest {
 
     private static final LaneQuery SPAN = new LaneQuery(
             List.of(5, 200),
-            new KeySpan(KEY, Bytes.utf8("a"), Bytes.utf8("z"), true, Bytes.utf8("/"), OTHER_KEY, false),
+            new KeySpan(KEY, Bytes.utf8("a"), Bytes.utf8("z"), true, Bytes.utf8("/"), OTHER_KEY, false, 0),
             100,
             true,
             7);

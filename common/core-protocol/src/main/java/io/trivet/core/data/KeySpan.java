@@ -14,11 +14,19 @@ import java.util.Optional;
  * @param delimiter keys with these bytes after the prefix are listed as their folder
  * @param after the list has already passed this key
  * @param withDeleted whether the list also names the deleted keys that have a history
+ * @param expiryCutoff the storage leaves out the values that expire up to this time
  */
 public record KeySpan(
-        Bytes prefix, Bytes start, Bytes end, boolean reverse, Bytes delimiter, Bytes after, boolean withDeleted) {
+        Bytes prefix,
+        Bytes start,
+        Bytes end,
+        boolean reverse,
+        Bytes delimiter,
+        Bytes after,
+        boolean withDeleted,
+        long expiryCutoff) {
     public static KeySpan of(Bytes prefix, Bytes after) {
-        return new KeySpan(prefix, Bytes.EMPTY, Bytes.EMPTY, false, Bytes.EMPTY, after, false);
+        return new KeySpan(prefix, Bytes.EMPTY, Bytes.EMPTY, false, Bytes.EMPTY, after, false, 0);
     }
 
     public Comparator<Bytes> order() {
@@ -58,11 +66,15 @@ public record KeySpan(
     }
 
     public KeySpan afterKey(Bytes key) {
-        return new KeySpan(prefix, start, end, reverse, delimiter, key, withDeleted);
+        return new KeySpan(prefix, start, end, reverse, delimiter, key, withDeleted, expiryCutoff);
     }
 
     public KeySpan andDeletedKeys() {
-        return new KeySpan(prefix, start, end, reverse, delimiter, after, true);
+        return new KeySpan(prefix, start, end, reverse, delimiter, after, true, expiryCutoff);
+    }
+
+    public KeySpan withExpiryCutoff(long millis) {
+        return new KeySpan(prefix, start, end, reverse, delimiter, after, withDeleted, millis);
     }
 
     /** Returns empty for a tombstone that this list leaves out. */

@@ -15,6 +15,8 @@ import java.util.Optional;
  *     version field.
  * @param sites the plan and the receipts of a linked site; stored as the row's value, and empty without a plan
  * @param historyRules the prefixes whose keys keep a history (H1); stored as the row's history
+ * @param expiredUpTo values that expire up to this time have expired, whatever a leader's clock says (E1); stored as
+ *     the time of the row
  */
 public record PartitionMetadata(
         OperationId newestId,
@@ -22,10 +24,11 @@ public record PartitionMetadata(
         RowStamp highestStamp,
         long fencingFloor,
         Bytes sites,
-        Bytes historyRules) {
+        Bytes historyRules,
+        long expiredUpTo) {
     public static final Bytes KEY = Bytes.EMPTY;
     public static final PartitionMetadata NONE =
-            new PartitionMetadata(OperationId.NONE, 0, RowStamp.NONE, 0, Bytes.EMPTY, Bytes.EMPTY);
+            new PartitionMetadata(OperationId.NONE, 0, RowStamp.NONE, 0, Bytes.EMPTY, Bytes.EMPTY, 0);
 
     public static PartitionMetadata of(Optional<Row> row) {
         return row.map(r -> new PartitionMetadata(
@@ -34,7 +37,8 @@ public record PartitionMetadata(
                         r.state().etag(),
                         r.state().version() - 1,
                         r.state().content() instanceof KeyState.Content.Value value ? value.bytes() : Bytes.EMPTY,
-                        r.state().history().bytes()))
+                        r.state().history().bytes(),
+                        r.state().writtenAt()))
                 .orElse(NONE);
     }
 
@@ -47,7 +51,8 @@ public record PartitionMetadata(
                 RowStamp.max(tombstone.stamp(), highestStamp),
                 fencingFloor,
                 sites,
-                historyRules);
+                historyRules,
+                expiredUpTo);
     }
 
     /** Whether this row is a tombstone that may have been purged. Such a row holds nothing that could be lost. */
@@ -62,28 +67,33 @@ public record PartitionMetadata(
 
     public PartitionMetadata withFencingFloorAtLeast(long floor) {
         return new PartitionMetadata(
-                newestId, fencingNumber, highestStamp, Math.max(fencingFloor, floor), sites, historyRules);
+                newestId, fencingNumber, highestStamp, Math.max(fencingFloor, floor), sites, historyRules, expiredUpTo);
     }
 
     public PartitionMetadata withFencingNumber(long other) {
-        return new PartitionMetadata(newestId, other, highestStamp, fencingFloor, sites, historyRules);
+        return new PartitionMetadata(newestId, other, highestStamp, fencingFloor, sites, historyRules, expiredUpTo);
     }
 
     public PartitionMetadata withSites(Bytes other) {
-        return new PartitionMetadata(newestId, fencingNumber, highestStamp, fencingFloor, other, historyRules);
+        return new PartitionMetadata(
+                newestId, fencingNumber, highestStamp, fencingFloor, other, historyRules, expiredUpTo);
     }
 
     public PartitionMetadata withHistoryRules(Bytes other) {
-        return new PartitionMetadata(newestId, fencingNumber, highestStamp, fencingFloor, sites, other);
+        return new PartitionMetadata(newestId, fencingNumber, highestStamp, fencingFloor, sites, other, expiredUpTo);
     }
 
-    public KeyState toState(long wallClockMillis) {
+    public PartitionMetadata withExpiredUpTo(long other) {
+        return new PartitionMetadata(newestId, fencingNumber, highestStamp, fencingFloor, sites, historyRules, other);
+    }
+
+    public KeyState toState() {
         KeyState state = new KeyState(
                 new KeyState.Content.Value(sites, ""),
                 highestStamp,
                 fencingFloor + 1,
                 KeyState.NEVER,
-                wallClockMillis,
+                expiredUpTo,
                 KeyClock.of(fencingNumber),
                 RecentOperations.droppedUpTo(newestId));
         return state.withHistory(new StoredHistory(historyRules, KeyState.NEVER));

@@ -51,6 +51,11 @@ public final class LaneKeyListing {
     /** A query for folders reads this many keys for each entry that the previous query has found. */
     private static final int KEYS_PER_ENTRY = 4;
 
+    /** The queries grow up to this size while they find only keys that a read shows to be absent. */
+    private static final int MAX_SKIPPED_KEYS = 1_024;
+
+    private static final int READS_AT_A_TIME = 256;
+
     private final LaneSnapshots snapshots;
     private final StoredKeys stored;
     private final FolderCache folders;
@@ -138,6 +143,8 @@ public final class LaneKeyListing {
         /** Overrides the present state of keys in a snapshot (N3). It grows during the scan. */
         private final Map<Bytes, Optional<ListedKey>> replaced;
 
+        private boolean hasDecidedExpiry;
+
         Scan(LeaderGroup leaders, LaneQuery request, Optional<CachedFolder> folder) {
             this.leaders = leaders;
             this.request = request;
@@ -154,11 +161,12 @@ public final class LaneKeyListing {
             return query.compose(found -> {
                         NavigableSet<Bytes> changed = new TreeSet<>(span.order());
                         replaced.keySet().stream().filter(span::contains).forEach(changed::add);
-                        return correct(found, changed, scheduler.wallClockMillis(), this::read);
+                        return correct(found, changed, leaders.latestWallClockMillis(), this::read);
                     })
                     .compose(page -> {
                         if (page.items().isEmpty() && page.hasMore()) {
-                            return list(span.afterKey(query.result().lastKey()), request.limit(), queries + 1);
+                            int more = Math.max(request.limit(), Math.min(KEYS_PER_ENTRY * limit, MAX_SKIPPED_KEYS));
+                            return list(span.afterKey(query.result().lastKey()), more, queries + 1);
                         } else if (span.delimiter().isEmpty()) {
                             return Future.succeededFuture(page);
                         }
@@ -173,9 +181,29 @@ public final class LaneKeyListing {
         }
 
         private Future<ListPage> query(KeySpan span, int limit) {
-            int maxBytes = request.small() ? KeyListing.SMALL_BYTES : MAX_BYTES;
             return folder.map(cached -> Future.succeededFuture(cached.page(span, limit, request.includeValues())))
-                    .orElseGet(() -> stored.read(leaders, span, limit, request.includeValues() ? maxBytes : 0));
+                    .orElseGet(() -> queryDatabase(span, limit));
+        }
+
+        /** Each expired key needs a tombstone. If a write for each partition is cheaper, it ends them all instead. */
+        private Future<ListPage> queryDatabase(KeySpan span, int limit) {
+            int maxBytes = request.small() ? KeyListing.SMALL_BYTES : MAX_BYTES;
+            KeySpan unexpired = span.withExpiryCutoff(snapshots.limitCutoff(request, leaders.expiryCutoff()));
+            return stored.read(leaders, unexpired, limit, request.includeValues() ? maxBytes : 0)
+                    .compose(page -> {
+                        long now = scheduler.wallClockMillis();
+                        long expired = page.items().stream()
+                                .filter(item -> item.expiresAt() <= now
+                                        && item.metadata().isPresent())
+                                .count();
+                        if (hasDecidedExpiry || expired <= leaders.leaders().size()) {
+                            return Future.succeededFuture(page);
+                        }
+                        hasDecidedExpiry = true;
+                        return FutureSequence.forEachConcurrently(
+                                        leaders.leaders(), each -> each.cache().decideExpiry())
+                                .compose(decided -> queryDatabase(span, limit));
+                    });
         }
 
         private Future<Optional<ListedKey>> read(Bytes key) {
@@ -238,6 +266,7 @@ public final class LaneKeyListing {
         }
         return FutureSequence.forEachInBatches(
                         List.copyOf(doubtful),
+                        READS_AT_A_TIME,
                         key -> reader.apply(key)
                                 .onSuccess(item -> item.ifPresent(items::add))
                                 .mapEmpty())

@@ -1,7 +1,7 @@
 package io.trivet.core.listing;
 
 import io.trivet.core.Scheduler;
-import io.trivet.core.consensus.cache.KeyCache;
+import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.tracking.WriteObservers;
 import io.trivet.core.data.Bytes;
@@ -9,6 +9,7 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.TransactionStep;
 import io.trivet.core.limit.Limit;
@@ -86,6 +87,12 @@ final class LaneSnapshots {
                 .map(mark -> mark.replaced);
     }
 
+    /** A snapshot still shows the values that have expired since its mark. */
+    long limitCutoff(LaneQuery query, long expiryCutoff) {
+        Mark mark = marks.get(query.snapshotId());
+        return mark == null ? expiryCutoff : Math.min(expiryCutoff, Collections.min(mark.times.values()));
+    }
+
     /** Holds that overlap share one limit. They also end soon after their gateways have fallen silent. */
     private void hold(long id, ReplicaEnvironment env) {
         if (holds.isEmpty()) {
@@ -139,7 +146,7 @@ final class LaneSnapshots {
         private final ClusterMap map;
         private final LeaderGroup group;
         private final Scheduler.Cancellable timer;
-        private final long wallClockMillis = scheduler.wallClockMillis();
+        private final Map<Leader, Long> times = new HashMap<>();
         private final Map<Bytes, Optional<ListedKey>> replaced = new HashMap<>();
         private boolean changed;
         private boolean listable;
@@ -155,10 +162,12 @@ final class LaneSnapshots {
         void open() {
             marks.put(query.snapshotId(), this);
             group.leaders().forEach(leader -> leader.observers().add(this));
+            group.leaders()
+                    .forEach(leader -> times.put(leader, leader.leadership().wallClockMillis()));
             for (Bytes key : group.dirtyKeys(query.span())) {
                 if (knownRow(key).flatMap(row -> row.state().intent()).isPresent()) {
                     changed = true;
-                    group.leaderOf(map.partitionOf(key.array())).abortIntentWhenOverdue(key);
+                    leaderOf(key).abortIntentWhenOverdue(key);
                 }
             }
             count(BYTES_PER_MARK);
@@ -168,12 +177,15 @@ final class LaneSnapshots {
         public void onReplacing(Bytes key, Row next) {
             boolean isFirstChange = query.span().contains(key) && !replaced.containsKey(key);
             changed |= isFirstChange;
+            changed |= endsValues(key, next);
             if (!isFirstChange || !listable) {
                 return;
             }
             Optional<Row> before = knownRow(key);
+            long wallClockMillis = times.get(leaderOf(key));
             Optional<KeyState> expired = before.map(Row::state).filter(state -> state.isExpired(wallClockMillis));
-            if (!cacheOf(key).isKnown(key) || expired.isPresent() && !provesExpiry(next.state(), expired.get())) {
+            if (!leaderOf(key).cache().isKnown(key)
+                    || expired.isPresent() && !provesExpiry(next.state(), expired.get())) {
                 drop(query.snapshotId());
                 return;
             }
@@ -181,6 +193,12 @@ final class LaneSnapshots {
                     .flatMap(row -> ListedKey.of(key, row, query.includeValues()));
             replaced.put(key, shown);
             count(BYTES_PER_KEY + shown.map(ListedKey::bytes).orElse(key.length()));
+        }
+
+        /** Other lists may now leave out a value that had not expired at the mark, without a write of its key (E4). */
+        private boolean endsValues(Bytes key, Row next) {
+            return key.equals(PartitionMetadata.KEY)
+                    && PartitionMetadata.of(Optional.of(next)).expiredUpTo() > Collections.min(times.values());
         }
 
         /** An earlier write may have renewed the value, and another site's version may outlive it (N5). */
@@ -228,9 +246,10 @@ final class LaneSnapshots {
             long millis = group.env().timeLimits().blockedMillis();
             return currentHold()
                     .filter(any -> next.state().intent().isEmpty())
-                    .filter(any -> knownRow(key)
-                            .filter(row -> row.state().isExpired(now))
-                            .isPresent())
+                    .filter(any -> endsValues(key, next)
+                            || knownRow(key)
+                                    .filter(row -> row.state().isExpired(now))
+                                    .isPresent())
                     .map(hold -> Future.any(hold, scheduler.delay(millis)).<Void>mapEmpty());
         }
 
@@ -239,11 +258,11 @@ final class LaneSnapshots {
         }
 
         private Optional<Row> knownRow(Bytes key) {
-            return query.span().contains(key) ? cacheOf(key).knownRow(key) : Optional.empty();
+            return query.span().contains(key) ? leaderOf(key).cache().knownRow(key) : Optional.empty();
         }
 
-        private KeyCache cacheOf(Bytes key) {
-            return group.leaderOf(map.partitionOf(key.array())).cache();
+        private Leader leaderOf(Bytes key) {
+            return group.leaderOf(map.partitionOf(key.array()));
         }
     }
 }

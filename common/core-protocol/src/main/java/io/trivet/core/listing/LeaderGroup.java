@@ -5,6 +5,7 @@ import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
+import io.trivet.core.data.PartitionMetadata;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,8 +44,11 @@ final class LeaderGroup {
         }
     }
 
+    /** A list also needs the time up to which values have expired (E1). */
     static boolean isVerified(Leader leader) {
-        return leader.leadership().isLeading() && leader.leadership().isVerified();
+        boolean hasTriedMetadata =
+                leader.cache().isKnown(PartitionMetadata.KEY) || leader.cache().isInDoubt(PartitionMetadata.KEY);
+        return leader.leadership().isLeading() && leader.leadership().isVerified() && hasTriedMetadata;
     }
 
     List<Integer> partitions() {
@@ -83,6 +87,17 @@ final class LeaderGroup {
             }
         }
         return true;
+    }
+
+    long latestWallClockMillis() {
+        return leaders.stream()
+                .mapToLong(each -> each.leadership().wallClockMillis())
+                .max()
+                .orElseThrow();
+    }
+
+    long expiryCutoff() {
+        return leaders.stream().mapToLong(Leader::expiryCutoff).min().orElseThrow();
     }
 
     NavigableSet<Bytes> dirtyKeys(KeySpan span) {

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 class PartitionMetadataTest {
     private static final OperationId ID = OperationId.of(50, 0, 0);
     private static final KeyClock CLOCK = KeyClock.of(2);
-    private static final PartitionMetadata METADATA =
-            new PartitionMetadata(ID, 2, new RowStamp(Ballot.of(1, 1, 1), 9), 77, Bytes.utf8("sites"), Bytes.EMPTY);
+    private static final PartitionMetadata METADATA = new PartitionMetadata(
+            ID, 2, new RowStamp(Ballot.of(1, 1, 1), 9), 77, Bytes.utf8("sites"), Bytes.EMPTY, 1_000);
     private static final RowStamp STAMP = new RowStamp(Ballot.of(1, 2, 3), 4);
 
     private static Row tombstone(RecentOperations recent, KeyClock clock) {
@@ -31,7 +31,7 @@ class PartitionMetadataTest {
 
     @Test
     void roundTripsThroughARow() {
-        KeyState state = METADATA.toState(1_000);
+        KeyState state = METADATA.toState();
         assertEquals(METADATA, PartitionMetadata.of(Optional.of(new Row(STAMP, state))));
         assertFalse(new Row(STAMP, state).isTombstone(), "a tombstone would be purged");
         assertFalse(state.isExpired(Long.MAX_VALUE - 1));

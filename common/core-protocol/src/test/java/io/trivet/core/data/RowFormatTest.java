@@ -47,11 +47,9 @@ final class RowFormatTest {
                 FixedValues.firstDecisionKinds(),
                 kind -> new StoredDecision(STAMP, new Decision(kind, 4)));
         file.add(
-                through(
-                        metadata -> new Row(STAMP, metadata.toState(TIME)),
-                        row -> PartitionMetadata.of(Optional.of(row))),
+                through(metadata -> new Row(STAMP, metadata.toState()), row -> PartitionMetadata.of(Optional.of(row))),
                 "watermark",
-                new PartitionMetadata(OPERATION, 5, OLDER_STAMP, 900, Bytes.utf8("sites"), Bytes.EMPTY));
+                new PartitionMetadata(OPERATION, 5, OLDER_STAMP, 900, Bytes.utf8("sites"), Bytes.EMPTY, TIME));
         file.verify(Row.class);
     }
 
@@ -73,7 +71,10 @@ final class RowFormatTest {
         file.add(
                 through(
                         rules -> new Row(
-                                STAMP, rules.installIn(PartitionMetadata.NONE).toState(TIME)),
+                                STAMP,
+                                rules.installIn(PartitionMetadata.NONE)
+                                        .withExpiredUpTo(TIME)
+                                        .toState()),
                         row -> HistoryRules.decode(
                                 PartitionMetadata.of(Optional.of(row)).historyRules())),
                 "history-rules",

@@ -90,7 +90,8 @@ class FolderCacheTest {
                 reverse,
                 Bytes.utf8(delimiter),
                 Bytes.utf8(after),
-                false);
+                false,
+                0);
     }
 
     @Test

@@ -45,7 +45,8 @@ public record ListParameters(Bytes after, int limit, boolean values) {
                 flag(query, "reverse"),
                 keyPart(query, "delimiter"),
                 Bytes.EMPTY,
-                flag(query, "deleted"));
+                flag(query, "deleted"),
+                0);
     }
 
     /** Rejects an empty text, because an unset variable in a script must not widen a deletion. */

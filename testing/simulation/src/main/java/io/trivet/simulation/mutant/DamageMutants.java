@@ -30,7 +30,8 @@ final class DamageMutants {
             Mutant.of(
                     "D2: the watermark passes a missed write",
                     Scenario.MISSED_WRITE_BEFORE_PURGE,
-                    in("ExpirySweep").remove(".compose(available -> compareAllReplicas(tombstone))")),
+                    in("ExpirySweep")
+                            .remove(".compose(isEverywhere -> compareAllReplicas(tombstone).map(isEverywhere))")),
             Mutant.of(
                     "D2: a lost purge counts as damage",
                     Scenario.LOST_PURGE,

@@ -27,6 +27,57 @@ final class ListMutants {
                     "a list shows expired keys",
                     in("LaneKeyListing").replace("item.expiresAt() <= wallClockMillis", "false")),
             Mutant.of(
+                    "E1: a leader judges expiry only by its own clock",
+                    Scenario.READ_UNDER_SLOWER_CLOCK,
+                    in("Leadership").remove("expiredUpTo = millis;")),
+            Mutant.of(
+                    "E1: a leader reads a value before it knows the time of the partition",
+                    Scenario.READ_UNDER_SLOWER_CLOCK,
+                    in("ChosenRow").replace("!cache.isKnown(PartitionMetadata.KEY)", "false")),
+            Mutant.of(
+                    "E1: a leader lists before it knows the time of the partition",
+                    Scenario.LIST_UNDER_SLOWER_CLOCK,
+                    in("LeaderMaintenance")
+                            .remove(".compose(verified -> loadMetadata())")
+                            .andIn("LeaderGroup")
+                            .remove("&& hasTriedMetadata")),
+            Mutant.of(
+                    "E1: a list judges expiry by the clock of its node",
+                    Scenario.LIST_UNDER_SLOWER_CLOCK,
+                    in("LaneKeyListing").replace("leaders.latestWallClockMillis()", "scheduler.wallClockMillis()")),
+            Mutant.of(
+                    "E2: a list leaves out a value that an orphan renews",
+                    Scenario.RENEWAL_IN_ORPHAN,
+                    in("LeaderMaintenance").replace("antiEntropy.hasRemovedOrphans()", "true")),
+            Mutant.of(
+                    "E2: a list overlooks the orphan of a leader in between",
+                    Scenario.ORPHAN_BETWEEN_BALLOTS,
+                    in("Leadership").remove("uninterruptedSince = ballot();")),
+            Mutant.of(
+                    "E2: a list needs a comparison after each renewal of the ballot",
+                    Scenario.LIST_AFTER_BALLOT_RENEWAL,
+                    in("Leadership").replace("own.isBelow(uninterruptedSince)", "own.isBelow(ballot())")),
+            Mutant.of(
+                    "E3: a leader follows any time of the partition",
+                    Scenario.EXPIRY_FROM_THE_FUTURE,
+                    in("Leadership").replace("clock + Scheduler.MAX_CLOCK_SKEW_MILLIS", "Long.MAX_VALUE")),
+            Mutant.of(
+                    "E3: a partition keeps a time from the future",
+                    Scenario.EXPIRY_FROM_THE_FUTURE,
+                    in("LeaderMaintenance").remove(".compose(loaded -> correctExpiryFromTheFuture())")),
+            Mutant.of(
+                    "E4: a snapshot ignores an expiry between its marks",
+                    Scenario.EXPIRY_BETWEEN_MARKS,
+                    in("LaneSnapshots").remove("changed |= endsValues(key, next);")),
+            Mutant.of(
+                    "E4: other lists change a mark during its hold",
+                    Scenario.LIST_DURING_HOLD,
+                    in("LaneSnapshots").replace("any -> endsValues(key, next)", "any -> false")),
+            Mutant.of(
+                    "E4: a snapshot lacks a value that has expired after its moment",
+                    Scenario.EXPIRY_AFTER_MARKS,
+                    in("LaneSnapshots").replace("mark == null ? expiryCutoff", "true ? expiryCutoff")),
+            Mutant.of(
                     "a page goes on beyond a lane's incomplete page",
                     in("PageMerger").replace("listed.hasMore() && !listed.items().isEmpty()", "false")),
             Mutant.of(

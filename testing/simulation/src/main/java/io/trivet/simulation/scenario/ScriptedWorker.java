@@ -53,6 +53,7 @@ final class ScriptedWorker {
     private final ScriptedDatabase rows;
     private final WatchFeed watchFeed;
     private final LimitRegistry limits = LimitRegistry.unread();
+    private final SimWallClock clock = SimWallClock.exact();
     private LaneReplicas replica;
     private final Set<RowDamage> damageReports = new LinkedHashSet<>();
     private DiskLevel disks = DiskLevel.OK;
@@ -65,14 +66,14 @@ final class ScriptedWorker {
         this.cluster = cluster;
         this.number = number;
         this.rows = new ScriptedDatabase(new InMemoryRows(0));
-        this.watchFeed = new WatchFeed(
-                new SimScheduler(cluster.time(), 0, SimWallClock.exact()), LimitRegistry.unread(), WATCH_LIMITS);
+        this.watchFeed =
+                new WatchFeed(new SimScheduler(cluster.time(), 0, clock), LimitRegistry.unread(), WATCH_LIMITS);
         this.replica = startAnother();
         watchFeed.attach(() -> Optional.of(replica));
     }
 
     private LaneReplicas connect(boolean checksFence) {
-        SimScheduler time = new SimScheduler(cluster.time(), 0, SimWallClock.exact());
+        SimScheduler time = new SimScheduler(cluster.time(), 0, clock);
         ReplicaEnvironment environment = new ReplicaEnvironment(
                 number,
                 cluster.time().now() + 1,
@@ -111,6 +112,10 @@ final class ScriptedWorker {
 
     Limit limit(LimitName name) {
         return limits.named(name).findAny().orElseThrow();
+    }
+
+    SimWallClock clock() {
+        return clock;
     }
 
     WatchFeed watchFeed() {
@@ -225,7 +230,7 @@ final class ScriptedWorker {
     LaneKeyListing newListing() {
         return new LaneKeyListing(
                 () -> Optional.of(replica),
-                new SimScheduler(cluster.time(), 0, SimWallClock.exact()),
+                new SimScheduler(cluster.time(), 0, clock),
                 LimitRegistry.unread(),
                 cluster.settings());
     }

@@ -63,7 +63,7 @@ final class SimList implements ListingTransport {
         Supplier<Bytes> bound = () -> random.oneIn(5) ? cluster.key(random.below(keys)) : Bytes.EMPTY;
         Bytes prefix = Bytes.utf8(random.oneIn(2) ? "k" : random.pick(TestedCluster.FOLDERS));
         Bytes delimiter = Bytes.utf8(random.oneIn(8) ? "/" : "");
-        KeySpan span = new KeySpan(prefix, bound.get(), bound.get(), random.oneIn(3), delimiter, Bytes.EMPTY, false)
+        KeySpan span = new KeySpan(prefix, bound.get(), bound.get(), random.oneIn(3), delimiter, Bytes.EMPTY, false, 0)
                 .afterEntry(bound.get());
         boolean snapshot = random.oneIn(2);
         maxLaneKeys = snapshot && random.oneIn(3) ? 1 + keys / 8 : Integer.MAX_VALUE;

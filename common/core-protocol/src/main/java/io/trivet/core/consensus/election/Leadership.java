@@ -1,5 +1,6 @@
 package io.trivet.core.consensus.election;
 
+import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationOutcome.Rejected;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
@@ -27,9 +28,11 @@ public final class Leadership {
     private final Promise<Ballot> ended = Promise.promise();
     private Phase phase = Phase.PREPARING;
     private Proposer proposer;
+    private Ballot uninterruptedSince;
     private boolean verified;
     private boolean distrustsOwnRows;
     private boolean resolvesDoubts;
+    private long expiredUpTo;
     private int leaderHint = Rejected.NO_HINT;
 
     /** Learns of these changes after they have happened. */
@@ -62,6 +65,7 @@ public final class Leadership {
         this.ballots = ballots;
         this.listener = listener;
         this.proposer = new Proposer(env, partition, config, ballot, this::onRefused);
+        this.uninterruptedSince = ballot;
     }
 
     public void prepare() {
@@ -125,7 +129,13 @@ public final class Leadership {
 
     void onInterrupted() {
         verified = false;
+        uninterruptedSince = ballot();
         listener.onInterrupted();
+    }
+
+    /** Whether no other leader or config has come between one of its own ballots and the current one. */
+    public boolean isUnchangedSince(Ballot own) {
+        return own.epoch() == ballot().epoch() && !own.isBelow(uninterruptedSince);
     }
 
     /** Renews the ballot in the epoch of a newer config. */
@@ -300,8 +310,19 @@ public final class Leadership {
         return env.scheduler().nowMillis();
     }
 
+    /** Stands still until the node's clock has reached {@link #expiredUpTo} (E1), unless that is a wrong time (E3). */
     public long wallClockMillis() {
-        return env.scheduler().wallClockMillis();
+        long clock = env.scheduler().wallClockMillis();
+        return Math.max(clock, Math.min(expiredUpTo, clock + Scheduler.MAX_CLOCK_SKEW_MILLIS));
+    }
+
+    /** Returns the time from the partition's chosen metadata. */
+    public long expiredUpTo() {
+        return expiredUpTo;
+    }
+
+    public void setExpiredUpTo(long millis) {
+        expiredUpTo = millis;
     }
 
     private enum Phase {

@@ -95,8 +95,12 @@ public final class Proposer {
 
     /** Reads a page of keys from the local replica, for background work. */
     public Future<ReplicaResponse.KeyPage> listOwnKeys(KeySelection selection) {
-        int limit = env.settings().limits().pageSize();
-        return askInBackground(env.self(), new ReplicaRequest.ListKeys(partition, ballot, selection, limit));
+        return askInBackground(env.self(), listRequest(selection));
+    }
+
+    public ReplicaRequest.ListKeys listRequest(KeySelection selection) {
+        return new ReplicaRequest.ListKeys(
+                partition, ballot, selection, env.settings().limits().pageSize());
     }
 
     /**

@@ -40,6 +40,9 @@ public final class ChosenRow {
         row = found;
         cache.addBytes(valueBytes() - before);
         storedLocally = isStoredLocally;
+        if (key.equals(PartitionMetadata.KEY)) {
+            context.leadership().setExpiredUpTo(PartitionMetadata.of(found).expiredUpTo());
+        }
         context.intents().onKnown(key, intent());
     }
 
@@ -126,8 +129,11 @@ public final class ChosenRow {
         return row.map(r -> r.stamp().step()).orElse(0L);
     }
 
+    /** Until the leader knows the metadata, any value with a TTL may have expired (E1). */
     private boolean isExpired() {
-        return row.filter(r -> r.state().isExpired(context.leadership().wallClockMillis()))
+        return row.filter(r -> r.state().expiresAt() != KeyState.NEVER)
+                .filter(r -> !cache.isKnown(PartitionMetadata.KEY)
+                        || r.state().isExpired(context.leadership().wallClockMillis()))
                 .isPresent();
     }
 

@@ -58,6 +58,8 @@ public final class KeyQueue {
         /** Returns the metadata of the key's partition, which has a queue of its own. */
         Future<PartitionMetadata> metadata();
 
+        boolean isKnown(Bytes key);
+
         /** Whether the last attempt to learn the key has ended with a {@link KeyInDoubtException}. */
         boolean isInDoubt(Bytes key);
 
@@ -318,7 +320,7 @@ public final class KeyQueue {
             RowStamp next = new RowStamp(leadership.ballot(), chosenRow.step() + 1);
             return raised.equals(present)
                     ? Future.succeededFuture()
-                    : propose(new Row(next, raised.toState(leadership.wallClockMillis())), "partition metadata");
+                    : propose(new Row(next, raised.toState()), "partition metadata");
         }));
     }
 

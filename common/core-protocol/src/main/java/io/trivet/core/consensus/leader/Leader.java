@@ -122,6 +122,11 @@ public final class Leader {
         return maintenance.replicasBehind();
     }
 
+    /** Lists may leave out the values that expire up to this time, without deleting them. */
+    public long expiryCutoff() {
+        return maintenance.expiryCutoff();
+    }
+
     public long tombstoneCount() {
         return maintenance.tombstoneCount();
     }

@@ -73,6 +73,11 @@ final class AntiEntropy {
         return ballot.isBelow(lastCompletedUnder);
     }
 
+    /** Whether all replicas were compared since another leader could last write, so that none has an orphan. */
+    boolean hasRemovedOrphans() {
+        return leadership.isUnchangedSince(lastCompletedUnder);
+    }
+
     /** Returns the other replicas that were unavailable or lacked many rows, and have not caught up since. */
     WorkerSet behind() {
         return lagging.followers();

@@ -99,7 +99,7 @@ final class ReplicaComparison {
     }
 
     private Future<List<KeyPage>> pages(KeySelection selection) {
-        return askAll(new ReplicaRequest.ListKeys(proposer.partition(), proposer.ballot(), selection, pageSize()));
+        return askAll(proposer.listRequest(selection));
     }
 
     private <R> Future<List<R>> askAll(ReplicaRequest<R> request) {

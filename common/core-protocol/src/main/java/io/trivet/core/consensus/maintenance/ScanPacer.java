@@ -3,6 +3,8 @@ package io.trivet.core.consensus.maintenance;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.limit.LimitRegistry;
+import io.vertx.core.Future;
+import java.util.function.IntFunction;
 
 /** Paces the scans of all leaders in a lane. */
 public final class ScanPacer {
@@ -13,6 +15,7 @@ public final class ScanPacer {
     private final ScanThrottle syncs;
     private final ScanThrottle comparisons;
     private long operations;
+    private int runningSweeps;
     private long scrubEndMillis;
     private long scrubPauseMillis;
 
@@ -32,6 +35,11 @@ public final class ScanPacer {
     void dropEndedScans() {
         syncs.dropEnded();
         comparisons.dropEnded();
+    }
+
+    /** Runs one page of a sweep, and tells it how many sweeps share the lane, including itself. */
+    Future<Void> sweep(IntFunction<Future<Void>> page) {
+        return Future.succeededFuture(++runningSweeps).compose(page::apply).andThen(done -> runningSweeps--);
     }
 
     /** The partitions that are due have a shorter pause, so they also go before all others. */

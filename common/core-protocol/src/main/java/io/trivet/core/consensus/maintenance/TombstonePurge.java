@@ -20,6 +20,8 @@ import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.function.UnaryOperator;
 
 /**
  * Removes one tombstone from every replica, in a way that cannot bring the deleted value back.
@@ -35,15 +37,24 @@ final class TombstonePurge {
     private final Leadership leadership;
     private final KeyCache cache;
     private final SentKeyFilter sentKeys;
+    private final Queue<UnaryOperator<PartitionMetadata>> raises;
     private final Proposer proposer;
     private final KeyQueue queue;
     private final ChosenRow chosenRow;
     private final RowStamp stamp;
 
-    TombstonePurge(Leadership leadership, KeyCache cache, SentKeyFilter sentKeys, Bytes key, RowStamp stamp) {
+    /** @param raises lets the purges that run at the same time share one write of the watermark */
+    TombstonePurge(
+            Leadership leadership,
+            KeyCache cache,
+            SentKeyFilter sentKeys,
+            Queue<UnaryOperator<PartitionMetadata>> raises,
+            Bytes key,
+            RowStamp stamp) {
         this.leadership = leadership;
         this.cache = cache;
         this.sentKeys = sentKeys;
+        this.raises = raises;
         this.proposer = leadership.proposer();
         this.queue = cache.get(key);
         this.chosenRow = queue.chosenRow();
@@ -58,13 +69,15 @@ final class TombstonePurge {
         return leadership.settings().times().retention().purgeGraceMillis();
     }
 
-    Future<Void> run() {
+    /** @param isEverywhere whether all replicas have already confirmed the tombstone under the current ballot */
+    Future<Void> run(boolean isEverywhere) {
         return queue.enqueue(() -> queue.ensureKnown()
                 .compose(known ->
                         isStillPurgeable() ? cache.metadata() : postpone("the row or ballot does not allow it"))
                 .compose(metadata -> hasIdFromTheFuture(metadata) || isStillNeeded(metadata)
                         ? postpone("it has an id from the future or a history, or other sites may lack it")
-                        : readAllReplicas(true))
+                        : Future.succeededFuture())
+                .compose(allowed -> isEverywhere ? Future.succeededFuture() : readAllReplicas(true))
                 .compose(all -> raiseWatermark(chosenRow.row().orElseThrow()))
                 .compose(raised -> purge()));
     }
@@ -163,9 +176,17 @@ final class TombstonePurge {
 
     private Future<Void> raiseWatermark(Row tombstone) {
         // The watermark must cover the tombstone's operation ids first. Otherwise a retry could be applied twice (F13).
-        return cache.updateMetadata(metadata -> cache.sharing(metadata)
+        UnaryOperator<PartitionMetadata> own = metadata -> cache.sharing(metadata)
                 .map(sharing -> sharing.covering(metadata, queue.key(), tombstone))
-                .orElseGet(() -> metadata.covering(tombstone)));
+                .orElseGet(() -> metadata.covering(tombstone));
+        raises.add(own);
+        return cache.updateMetadata(metadata -> {
+            PartitionMetadata raised = own.apply(metadata);
+            while (!raises.isEmpty()) {
+                raised = raises.remove().apply(raised);
+            }
+            return raised;
+        });
     }
 
     private Future<Void> purge() {

@@ -73,9 +73,9 @@ public interface ReplicaStorage {
     Future<List<KeyExpiry>> earliestExpiries(int partition, List<Bytes> prefixes, int limit);
 
     /**
-     * Lists the keys with values in order across the partitions. Recently expired keys are included, because only the
-     * leader may decide that a key has expired. A key with an intent is {@linkplain ListedKey#doubtful doubtful}, with
-     * or without a value. The delimiter is ignored.
+     * Lists the keys with values in order across the partitions. Keys that expired recently, and after the span's
+     * cutoff, are included, because only the leader may decide that a key has expired. A key with an intent is
+     * {@linkplain ListedKey#doubtful doubtful}, with or without a value. The delimiter is ignored.
      *
      * @param valueBytes the page ends once its values reach this size; 0 lists no values
      */

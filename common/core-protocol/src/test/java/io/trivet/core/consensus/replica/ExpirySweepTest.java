@@ -118,6 +118,17 @@ final class ExpirySweepTest {
     }
 
     @Test
+    void purgesOverAThousandTombstonesASecondInOnePartition() {
+        createAndDelete(10_000);
+        roundTripMillis = 10;
+        while (purges == 0 && scheduler.nowMillis() < HALF_AN_HOUR) {
+            scheduler.advance(100);
+        }
+        scheduler.advance(5_000);
+        assertEquals(10_000, purges);
+    }
+
+    @Test
     void countsTheTombstonesThatWaitForTheirAgeOrForAReplica() {
         int deletes = ConsensusSettings.Limits.DEFAULT.pageSize() + 1;
         execute("kept", PUT);

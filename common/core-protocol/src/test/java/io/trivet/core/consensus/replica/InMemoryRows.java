@@ -151,6 +151,7 @@ public final class InMemoryRows {
         List<ListedKey> all = numbers.stream()
                 .flatMap(partition -> entries(partition).stream())
                 .filter(entry -> span.contains(entry.key()))
+                .filter(entry -> !isLeftOut(entry.row().state(), span))
                 .sorted(Comparator.comparing(Row.Entry::key, span.order()))
                 .flatMap(entry -> entry.row().state().intent().isPresent()
                         ? Stream.of(ListedKey.doubtful(entry.key()))
@@ -177,6 +178,12 @@ public final class InMemoryRows {
         List<ListedKey> page = all.subList(0, Math.min(limit, all.size()));
         page.forEach(item -> requireReadable(partition, item.key()));
         return new ReplicaStorage.ListPage(page, all.size() > limit);
+    }
+
+    private static boolean isLeftOut(KeyState state, KeySpan span) {
+        return state.isExpired(span.expiryCutoff())
+                && state.clock().shared().isEmpty()
+                && (!span.withDeleted() || state.history().isEmpty());
     }
 
     private Optional<InMemoryPartition> stored(int partition) {
