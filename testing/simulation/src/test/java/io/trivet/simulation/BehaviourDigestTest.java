@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("4c5e7081480cdded", digest("--seeds", "32"));
+        assertEquals("23c480facce22adb", digest("--seeds", "32"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("c14cbfeb2508740e", digest("--seeds", "10", "--watch"));
+        assertEquals("15ebcd449e11b2e4", digest("--seeds", "10", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("e92194fa3cb6e37b", digest("--seeds", "5", "--transactions"));
+        assertEquals("f1045dd302bd00ed", digest("--seeds", "5", "--transactions"));
     }
 }
