@@ -88,7 +88,13 @@ final class ListCodec {
                 in.readBytes(),
                 in.readBytes(),
                 (flags & WITH_DELETED) != 0,
-                (flags & HAS_CUTOFF) != 0 ? in.readVarint() : 0);
+                (flags & HAS_CUTOFF) != 0 ? readCutoff(in) : 0);
+    }
+
+    private static long readCutoff(ByteReader in) {
+        long cutoff = in.readVarint();
+        ByteReader.require(cutoff > 0, "an expiry cutoff of 0 must be left out");
+        return cutoff;
     }
 
     private static Format<List<ListedKey>> keys(boolean extended) {
