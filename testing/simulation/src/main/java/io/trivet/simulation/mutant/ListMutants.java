@@ -29,7 +29,7 @@ final class ListMutants {
             Mutant.of(
                     "E1: a leader judges expiry only by its own clock",
                     Scenario.READ_UNDER_SLOWER_CLOCK,
-                    in("Leadership").remove("expiredUpTo = millis;")),
+                    in("Leadership").replace("Math.max(clock, Math.min(expiredUpTo,", "(Math.min(clock,")),
             Mutant.of(
                     "E1: a leader reads a value before it knows the time of the partition",
                     Scenario.READ_UNDER_SLOWER_CLOCK,
