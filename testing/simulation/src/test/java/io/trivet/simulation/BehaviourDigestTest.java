@@ -13,7 +13,7 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("23c480facce22adb", digest("--seeds", "32"));
+        assertEquals("b22535e7a01df328", digest("--seeds", "32"));
     }
 
     @Test

@@ -70,7 +70,7 @@ class UnsettledKeysIT {
     void tooManyEntriesBecomeOneForAllKeys(TestDatabase database) {
         EventLoopStore store = database.start().connect();
         database.sql(
-                "insert into unsettled select nextval('positions'), 1, 'k' from generate_series(0, $1::int)",
+                "insert into unsettled select nextval('positions'), 1, int4send(i) from generate_series(0, $1::int) i",
                 UnsettledKeys.MAX_ENTRIES);
         assertEquals(KeyPage.ALL_UNSETTLED, page(store), "each page would read all these entries");
         Row.Entry[] rows =

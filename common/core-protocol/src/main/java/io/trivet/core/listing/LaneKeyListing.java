@@ -196,7 +196,7 @@ public final class LaneKeyListing {
                                 .filter(item -> item.expiresAt() <= now
                                         && item.metadata().isPresent())
                                 .count();
-                        if (hasDecidedExpiry || expired <= leaders.leaders().size()) {
+                        if (hasDecidedExpiry || expired <= leaders.leaders().size() || !leaders.canUseExpiryCutoff()) {
                             return Future.succeededFuture(page);
                         }
                         hasDecidedExpiry = true;

@@ -46,9 +46,8 @@ final class LeaderGroup {
 
     /** A list also needs the time up to which values have expired (E1). */
     static boolean isVerified(Leader leader) {
-        boolean hasTriedMetadata =
-                leader.cache().isKnown(PartitionMetadata.KEY) || leader.cache().isInDoubt(PartitionMetadata.KEY);
-        return leader.leadership().isLeading() && leader.leadership().isVerified() && hasTriedMetadata;
+        boolean knowsMetadata = leader.cache().isKnown(PartitionMetadata.KEY);
+        return leader.leadership().isLeading() && leader.leadership().isVerified() && knowsMetadata;
     }
 
     List<Integer> partitions() {
@@ -97,7 +96,14 @@ final class LeaderGroup {
     }
 
     long expiryCutoff() {
-        return leaders.stream().mapToLong(Leader::expiryCutoff).min().orElseThrow();
+        return leaders.stream()
+                .mapToLong(each -> each.expiryCutoff().orElse(0))
+                .min()
+                .orElseThrow();
+    }
+
+    boolean canUseExpiryCutoff() {
+        return leaders.stream().allMatch(each -> each.expiryCutoff().isPresent());
     }
 
     NavigableSet<Bytes> dirtyKeys(KeySpan span) {

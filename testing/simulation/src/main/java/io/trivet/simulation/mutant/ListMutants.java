@@ -40,7 +40,7 @@ final class ListMutants {
                     in("LeaderMaintenance")
                             .remove(".compose(verified -> loadMetadata())")
                             .andIn("LeaderGroup")
-                            .remove("&& hasTriedMetadata")),
+                            .remove("&& knowsMetadata")),
             Mutant.of(
                     "E1: a list judges expiry by the clock of its node",
                     Scenario.LIST_UNDER_SLOWER_CLOCK,

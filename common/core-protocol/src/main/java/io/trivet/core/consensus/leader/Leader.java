@@ -30,6 +30,7 @@ import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Puts together the parts that lead one partition, and passes the events of its {@link Leadership} on to them. */
 public final class Leader {
@@ -122,8 +123,8 @@ public final class Leader {
         return maintenance.replicasBehind();
     }
 
-    /** Lists may leave out the values that expire up to this time, without deleting them. */
-    public long expiryCutoff() {
+    /** Lists may leave out the values that expire up to this time, without deleting them, unless it is empty. */
+    public OptionalLong expiryCutoff() {
         return maintenance.expiryCutoff();
     }
 
