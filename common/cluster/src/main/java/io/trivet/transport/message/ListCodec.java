@@ -88,13 +88,14 @@ final class ListCodec {
                 in.readBytes(),
                 in.readBytes(),
                 (flags & WITH_DELETED) != 0,
-                (flags & HAS_CUTOFF) != 0 ? readCutoff(in) : 0);
+                (flags & HAS_CUTOFF) != 0 ? readFlagged(in) : 0);
     }
 
-    private static long readCutoff(ByteReader in) {
-        long cutoff = in.readVarint();
-        ByteReader.require(cutoff > 0, "an expiry cutoff of 0 must be left out");
-        return cutoff;
+    /** A number has a flag only if it is not 0, so that each value has one encoding. */
+    private static long readFlagged(ByteReader in) {
+        long number = in.readVarint();
+        ByteReader.require(number > 0, "a flagged number is 0");
+        return number;
     }
 
     private static Format<List<ListedKey>> keys(boolean extended) {
@@ -122,9 +123,10 @@ final class ListCodec {
         KeyMetadata metadata = SHORT_METADATA.read(in);
         int flags = in.readByte(HAS_VALUE | HAS_HISTORY);
         Optional<Bytes> value = (flags & HAS_VALUE) != 0 ? Optional.of(in.readBytes()) : Optional.empty();
-        int historyBytes = (flags & HAS_HISTORY) != 0 ? in.readVarint(Integer.MAX_VALUE) : 0;
+        long historyBytes = (flags & HAS_HISTORY) != 0 ? readFlagged(in) : 0;
+        ByteReader.require(historyBytes <= Integer.MAX_VALUE, "a history is too large");
         long fencingNumber = extended ? in.readVarint() : 0;
         Bytes shared = value.isEmpty() ? Bytes.EMPTY : in.readBytes();
-        return new ListedKey(key, metadata.withFencingNumber(fencingNumber), value, shared, historyBytes);
+        return new ListedKey(key, metadata.withFencingNumber(fencingNumber), value, shared, (int) historyBytes);
     }
 }
