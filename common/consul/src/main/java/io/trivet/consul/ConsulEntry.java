@@ -48,7 +48,7 @@ record ConsulEntry(
         return 4 * fencingNumber;
     }
 
-    /** Returns a key's index as responses show it. Raising it again changes nothing. */
+    /** Returns a key's index as responses show it.  */
     private static long raise(long index) {
         return index > PENDING && index < FIRST_RAISED ? index + RAISE : index;
     }
@@ -109,9 +109,9 @@ record ConsulEntry(
         return new ConsulEntry(key, value, flags, session, ephemeral, lockIndex, createIndex, index);
     }
 
-    /** Also accepts the index that is not raised, because a client may have kept it since release 1.1 (K8). */
+    /** The client has the index that {@link #shown} has raised. */
     boolean hasIndex(long index) {
-        return index != PENDING && raise(index) == raise(modifyIndex);
+        return index != PENDING && index == raise(modifyIndex);
     }
 
     /** Only responses have raised indexes. Rows and the hashes of prefixes stay the same. */

@@ -21,7 +21,7 @@ final class ConsulFormatTest {
 
     @Test
     void keysAndSessions() throws IOException {
-        SampleFile file = new SampleFile(2, "consul");
+        SampleFile file = new SampleFile("consul");
         SampleFormat<ConsulEntry> mediaType =
                 new SampleFormat<>(entry -> ((Action.Put) entry.toPut()).mediaType(), ConsulFormatTest::entryWithType);
         file.add(mediaType, "key.released", new ConsulEntry(KEY, Bytes.EMPTY, 0, "", false, 3, 40, 100));

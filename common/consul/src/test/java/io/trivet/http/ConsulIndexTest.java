@@ -14,7 +14,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests K7 and K8. */
+/** Tests K7. */
 final class ConsulIndexTest extends ConsulFixture {
     @Test
     void aChangedKeyIsAboveTheLastIndexOfItsPrefix() {
@@ -29,17 +29,6 @@ final class ConsulIndexTest extends ConsulFixture {
         assertEquals(index, written.getJsonObject("KV").getLong("ModifyIndex"));
         put("kv/p/b", "w");
         assertEquals(index, entry("p/b").getLong("CreateIndex"));
-    }
-
-    @Test
-    void anIndexThatIsNotRaisedStillWorks() {
-        put("kv/k", "v");
-        long ofKey = 4;
-        assertNotEquals(ofKey, index(get("kv/k")));
-
-        put("kv/k?cas=" + ofKey, "w").hasBody("true");
-        put("kv/k?cas=" + ofKey, "x").hasBody("false");
-        assertTrue(index(get("kv/k?raw&index=" + ofKey).hasBody("w")) > ofKey);
     }
 
     @Test
