@@ -170,8 +170,6 @@ spec:
                         WATCH_BACKLOG: {x-kubernetes-int-or-string: true}
                         WATCH_HEARTBEAT: {x-kubernetes-int-or-string: true}
                         AUTO_REFILL: {x-kubernetes-int-or-string: true}
-                        PARTITION_CACHE_KEYS: {x-kubernetes-int-or-string: true}
-                        PARTITION_CACHE_SIZE: {x-kubernetes-int-or-string: true}
                         POSTGRES_ALLOW_DATA_LOSS: {x-kubernetes-int-or-string: true}
                         POSTGRES_CERT: {x-kubernetes-int-or-string: true}
                         POSTGRES_DISK_SIZE: {x-kubernetes-int-or-string: true}

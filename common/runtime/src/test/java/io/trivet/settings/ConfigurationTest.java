@@ -94,14 +94,6 @@ final class ConfigurationTest {
     }
 
     @Test
-    void ignoresRemovedSettings() {
-        JsonObject json = JsonObject.of("NAME", "w1", "PARTITION_CACHE_KEYS", 100);
-        Configuration configuration = read(json, Map.of("TRIVET_PARTITION_CACHE_SIZE", "2MiB"));
-        assertEquals(List.of("PARTITION_CACHE_KEYS", "PARTITION_CACHE_SIZE"), configuration.ignoredSettings());
-        assertEquals(Map.of("NAME", "w1"), configuration.explicitValues());
-    }
-
-    @Test
     void reportsAViolatedRule() {
         List<String> problems = problems(new JsonObject().put("NAME", "w1").put("WRITE_QUORUM", 1), Map.of());
         assertEquals(List.of(MAJORITY.message()), problems);

@@ -244,7 +244,6 @@ final class ClusterManifestsTest {
                                 .at("/properties/" + role + "/properties/settings/properties")
                                 .propertyStream()
                                 .map(Map.Entry::getKey)
-                                .filter(name -> !Configuration.REMOVED_SETTINGS.contains(name))
                                 .sorted()
                                 .toList(),
                         "Update deploy/helm/templates/_schemas.tpl. See docs/internals/operator.md."));
