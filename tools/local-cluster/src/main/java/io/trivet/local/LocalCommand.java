@@ -63,10 +63,7 @@ abstract class LocalCommand {
     }
 
     final int execute(CommandContext given) {
-        // As root, release 1.2 starts its cluster in such a directory, and you must be able to stop that cluster.
-        if (!(this instanceof ClusterCommands.Down)) {
-            given.directory().rejectInstalledNode();
-        }
+        given.directory().rejectInstalledNode();
         context = select(given);
         directory = context.directory();
         terminal = context.terminal();

@@ -29,9 +29,6 @@ record ClusterFiles(Path path) {
     static final String USERS = "users.json";
     private static final String NODE = "node.json";
 
-    /** Release 1.0.0 wrote the first two. A later file overrides an earlier one. */
-    private static final List<String> SETTINGS_FILES = List.of("controller.json", "worker.json", NODE);
-
     /** In /etc/trivet, root owns the files, and the nodes read them through their group. */
     private static final String FOR_NODES = "rw-r-----";
 
@@ -81,10 +78,7 @@ record ClusterFiles(Path path) {
         List<String> hosts = new ArrayList<>();
         JsonObject merged = new JsonObject();
         for (Path host : Files.isDirectory(path) ? entries() : List.<Path>of()) {
-            JsonObject settings = new JsonObject();
-            for (String file : SETTINGS_FILES) {
-                settings.mergeIn(readSettings(host.resolve(file)));
-            }
+            JsonObject settings = readSettings(host.resolve(NODE));
             String name = settings.getString("NAME", "");
             if (!name.isEmpty()) {
                 highest = Math.max(highest, name.matches("w\\d{1,9}") ? Integer.parseInt(name.substring(1)) : 0);

@@ -82,7 +82,7 @@ public final class ClusterOptions {
         return CommandSpec.forAnnotatedObject(new ClusterOptions()).findOption(name);
     }
 
-    /** Ignores TRIVET_URL, which scripts for release 1.0.0 set while 'trivet users' changes a file. */
+    /** Ignores TRIVET_URL, which a script may have set for other commands while 'trivet users' changes a file. */
     public boolean namesCluster(Map<String, String> environment) {
         return url != null || tokenFile != null || ClientFile.find(environment).isPresent();
     }

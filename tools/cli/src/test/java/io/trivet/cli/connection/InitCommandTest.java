@@ -114,25 +114,6 @@ final class InitCommandTest {
     }
 
     @Test
-    void aHostThatJoinsAClusterOfTheFirstReleaseGetsItsControllerSettings(@TempDir Path old) throws IOException {
-        assertTrue(run(0, old, "a b c").contains("TRIVET_CLIENT_FILE=" + old), "the first cluster stays the default");
-        Files.delete(old.resolve("a/node.json"));
-        Files.writeString(
-                old.resolve("a/controller.json"),
-                JsonObject.of("NAME", "c1", "REPLICAS", 5).encode());
-        Files.writeString(
-                old.resolve("a/worker.json"),
-                JsonObject.of("NAME", "w7", "POSTGRES_PORT", 5440).encode());
-
-        run(0, old, "--add d");
-
-        JsonObject added = new JsonObject(files(old).get("d/node.json"));
-        assertEquals("w8", added.getString("NAME"));
-        assertEquals(5, added.getInteger("REPLICAS"));
-        assertNull(added.getValue("POSTGRES_PORT"));
-    }
-
-    @Test
     void theConsulPortIsOptionalAndPassesToAddedHosts(@TempDir Path other) throws IOException {
         assertNull(new JsonObject(files(out).get("10.0.0.1/node.json")).getValue("CONSUL_PORT"));
         run(0, other, "--consul a b c");
