@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The meaning of a {@link ClusterStatus}. The server judges with this class. So does a client, but only if a server of
- * release 1.2 has sent no verdict. A later release may add values for the texts.
+ * The meaning of a {@link ClusterStatus}. The server judges with this class, and sends the result.
+ * A later release may add values for the texts.
  *
  * @param health healthy, degraded, damaged or unavailable
  * @param underReplicated the partitions that lack a replica, with an estimate for workers that are starting or suspect

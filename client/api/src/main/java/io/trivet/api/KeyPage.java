@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param next the argument of {@link ListOptions#setAfter} for the next page; empty on the last page
  * @param folders their names include the prefix and the {@link ListOptions#setDelimiter delimiter}
  * @param historyBytes the size of each key's history, also for deleted keys; see {@link ListOptions#setHistoryBytes}
- * @param etag names the state of a snapshot; empty for other lists, and if a node of release 1.2 has answered
+ * @param etag names the state of a snapshot; empty for other lists
  */
 public record KeyPage(
         List<KeyValue> entries,

@@ -38,13 +38,10 @@ public interface KeyValue {
     /** Returns 1 for a new key, and one more with each change. The version starts again after a deletion. */
     long version();
 
-    /** Returns the last change's {@link WriteResult#fencingNumber()}. Watches report it from cluster version 4 on. */
+    /** Returns the last change's {@link WriteResult#fencingNumber()}.  */
     OptionalLong fencingNumber();
 
-    /**
-     * Returns the time of the last write, to the millisecond. A node of release 1.2 reports whole seconds for a single
-     * read, and no time in a batch or a transaction.
-     */
+    /** Returns the time of the last write, to the millisecond. */
     Optional<Instant> modifiedAt();
 
     /** Returns the expiry, if the key has one. */

@@ -172,7 +172,6 @@ public final class NodeList implements WorkerHealth {
         slow = byMajority;
     }
 
-    /** Heartbeats carry this knowledge only from cluster version 4 on. */
     public void setFoundBehind(WorkerSet byThisNode) {
         foundBehind = byThisNode;
     }

@@ -44,7 +44,7 @@ final class ClusterMapTrackerTest {
 
     @Test
     void ignoresTheMapOfAClusterThatHasSkippedAFinalization() {
-        maps.receivePublished(Buffer.buffer(ClusterMapCodec.encodeUpdate(FixedValues.withFirstClusterVersion(first))));
+        maps.receivePublished(Buffer.buffer(ClusterMapCodec.encodeUpdate(FixedValues.withClusterVersion(1, first))));
         assertEquals(Optional.empty(), maps.newest());
     }
 

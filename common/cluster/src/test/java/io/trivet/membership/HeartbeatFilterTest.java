@@ -18,7 +18,7 @@ class HeartbeatFilterTest {
     private static final Release FIRST = new Release("1.0.0", 1, 1);
     private static final Release SECOND = new Release("1.1.0", 1, 2);
     private static final Release THIRD = new Release("1.2.0", 2, 3);
-    private static final ClusterMap MAP = FixedValues.withFirstClusterVersion(MembershipSamples.map(1));
+    private static final ClusterMap MAP = FixedValues.withClusterVersion(1, MembershipSamples.map(1));
 
     private final List<String> exits = new ArrayList<>();
 

@@ -2,22 +2,15 @@ package io.trivet.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.auth.Authenticator;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.planning.RebalanceProgress;
 import io.trivet.core.routing.UnavailableException;
-import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.core.upgrade.Release;
-import io.trivet.fixture.FixedValues;
 import io.trivet.http.backend.AdminClient;
-import io.trivet.http.server.ProblemException;
-import io.trivet.http.server.ProblemType;
-import io.trivet.http.service.ClusterLookup;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
@@ -330,17 +323,5 @@ class AdminEndpointsTest {
         SERVER.post("/v1/scrub?after=" + partitions + "-").is(400);
         SERVER.post("/v1/scrub?after=0-6").is(400);
         SERVER.post("/v1/scrub/resolve?after=2-").is(504);
-    }
-
-    @Test
-    void aNewFeatureNeedsTheFinalization() {
-        assertEquals(FakeAdminCluster.MAP, ClusterLookup.requireFourthVersion(SERVER.cluster, "do that"));
-        ClusterMap first = FixedValues.withFirstClusterVersion(FakeAdminCluster.MAP);
-        ClusterMap earlier =
-                first.nextVersion().raiseClusterVersion(Release.OWN.lowest()).build();
-        SERVER.cluster.map = Optional.of(earlier);
-        ProblemException refusal = assertThrows(
-                ProblemException.class, () -> ClusterLookup.requireFourthVersion(SERVER.cluster, "do that"));
-        assertEquals(ProblemType.UPGRADE_NOT_FINALIZED, refusal.type());
     }
 }

@@ -134,7 +134,7 @@ final class InMemoryWorkers implements WorkerClient {
                 new WriteBatchApplier(ConsensusSettings.DEFAULT, wallClock(), BALLOT, steps.get(), before, 0);
         batch.expireIfDue();
         OperationOutcome outcome = operation.action() instanceof TransactionStep step
-                ? new IntentApplier(batch, OperationId.NONE, answered -> false, true).apply(operation, step)
+                ? new IntentApplier(batch, OperationId.NONE, answered -> false).apply(operation, step)
                 : batch.apply(operation, mayBeDuplicate);
         if (batch.hasChanges()) {
             Row row = batch.toRow(answered -> false);

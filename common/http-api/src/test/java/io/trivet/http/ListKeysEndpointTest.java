@@ -10,7 +10,6 @@ import io.trivet.core.listing.KeyListing;
 import io.trivet.core.sharing.SiteId;
 import io.trivet.core.sharing.TestVersions;
 import io.trivet.core.sharing.Version;
-import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -164,27 +163,6 @@ class ListKeysEndpointTest {
         SERVER.backend.smallQueriesGiveUp = false;
         SERVER.put("/v1/kv/more", "v").is(201);
         assertQueries(parameter, KeyListing.SMALL_KEYS + 1, List.of(true, false));
-    }
-
-    /** A node of release 1.2 cannot decode a small query. */
-    @ParameterizedTest
-    @ValueSource(strings = {"limit=1000", "consistency=snapshot"})
-    void noQueryIsSmallBeforeTheFinalization(String parameter) {
-        store(1);
-        ClusterMap map = FakeAdminCluster.MAP;
-        ClusterMap.Header third = new ClusterMap.Header(
-                3,
-                map.clusterId(),
-                1,
-                map.policy(),
-                map.nextWorkerNumber(),
-                ClusterMap.NEVER_RECOVERED,
-                false,
-                List.of());
-        SERVER.cluster.map =
-                Optional.of(new ClusterMap(third, map.workers(), map.partitions(), map.mapVoters(), map.users()));
-
-        assertQueries(parameter, 1, List.of(false));
     }
 
     private static void assertQueries(String parameter, int keys, List<Boolean> areSmall) {

@@ -87,15 +87,13 @@ public final class ClusterActivity {
                 .forEach((step, counts) -> steps.merge(step, counts, ActivityCounts::addAll));
         JsonObject json = own.requestsToJson(seconds).put("name", name);
         snapshot.readMap(ByteReader::readString, ByteReader::readVarint).forEach(json::put);
-        // The snapshot of release 1.2 ends here.
-        if (snapshot.position() < bytes.length()) {
-            snapshot.readMap(ByteReader::readString, ByteReader::readVarint)
-                    .forEach((user, watches) -> watchesByUser.merge(user, watches, Long::sum));
-            snapshot.readMap(ByteReader::readString, ByteReader::readString)
-                    .forEach((resource, user) -> heldResourcesByUser
-                            .computeIfAbsent(user, first -> new ArrayList<>())
-                            .add(resource + " of " + name));
-        }
+
+        snapshot.readMap(ByteReader::readString, ByteReader::readVarint)
+                .forEach((user, watches) -> watchesByUser.merge(user, watches, Long::sum));
+        snapshot.readMap(ByteReader::readString, ByteReader::readString)
+                .forEach((resource, user) -> heldResourcesByUser
+                        .computeIfAbsent(user, first -> new ArrayList<>())
+                        .add(resource + " of " + name));
         own.percentileMicros(Histogram.EVENT_LOOP_DELAY, TYPICAL).ifPresent(micros -> json.put("delay_micros", micros));
         own.percentileMicros(Histogram.COMMIT, TYPICAL).ifPresent(micros -> json.put("commit_micros", micros));
         return json.put("cpu_percent", Math.round(100 * own.get(ActivityCounts.Count.CPU_MICROS) / 1e6 / seconds));

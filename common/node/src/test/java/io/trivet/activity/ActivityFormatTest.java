@@ -35,22 +35,17 @@ final class ActivityFormatTest {
         out.writeMap(Map.of(7L, step), ByteWriter::writeVarint, (to, counts) -> counts.write(to));
         out.writeMap(Map.of("heap_max_bytes", 9L), ByteWriter::writeString, ByteWriter::writeVarint);
 
-        Map<String, Bytes> answers = Map.of("w1", Bytes.of(out.toByteArray()));
-        JsonObject read = new ClusterActivity("w1", List.of(), answers, 80_000).toJson(User.ANONYMOUS);
-        assertEquals(300, read.getJsonArray("keys").getJsonObject(0).getLong("bytes"));
-        assertEquals(9, read.getJsonArray("nodes").getJsonObject(0).getLong("heap_max_bytes"));
-        SampleFile file = new SampleFile(3, "activity");
-        file.addResult("node", HexFormat.of().formatHex(out.toByteArray()));
-        file.verify();
-
         out.writeMap(Map.of("shop", 5L), ByteWriter::writeString, ByteWriter::writeVarint);
         out.writeMap(Map.of("watches", "shop"), ByteWriter::writeString, ByteWriter::writeString);
-        ClusterActivity withShares =
-                new ClusterActivity("w1", List.of(), Map.of("w1", Bytes.of(out.toByteArray())), 80_000);
-        assertEquals(JsonObject.of("shop", 5), withShares.toJson(User.ANONYMOUS).getJsonObject("watches"));
-        assertEquals(Optional.of("shop"), withShares.findings().get(0).user());
-        SampleFile longer = new SampleFile(4, "activity");
-        longer.addResult("node", HexFormat.of().formatHex(out.toByteArray()));
-        longer.verify();
+        Map<String, Bytes> answers = Map.of("w1", Bytes.of(out.toByteArray()));
+        ClusterActivity activity = new ClusterActivity("w1", List.of(), answers, 80_000);
+        JsonObject read = activity.toJson(User.ANONYMOUS);
+        assertEquals(300, read.getJsonArray("keys").getJsonObject(0).getLong("bytes"));
+        assertEquals(9, read.getJsonArray("nodes").getJsonObject(0).getLong("heap_max_bytes"));
+        assertEquals(JsonObject.of("shop", 5), read.getJsonObject("watches"));
+        assertEquals(Optional.of("shop"), activity.findings().get(0).user());
+        SampleFile file = new SampleFile("activity");
+        file.addResult("node", HexFormat.of().formatHex(out.toByteArray()));
+        file.verify();
     }
 }

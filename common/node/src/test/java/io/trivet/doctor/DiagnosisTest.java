@@ -123,7 +123,8 @@ final class DiagnosisTest {
                 .mapToObj(p ->
                         new ClusterMap.Assignment(PartitionConfig.of(0, WorkerSet.of(p, (p + 1) % 4, (p + 2) % 4)), p))
                 .toList();
-        return FixedValues.withFirstClusterVersion(
+        return FixedValues.withClusterVersion(
+                1,
                 ClusterMap.initial(UUID.randomUUID(), replicas, workers, partitions, PartitionConfig.of(0, mapVoters)));
     }
 

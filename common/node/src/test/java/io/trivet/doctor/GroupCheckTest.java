@@ -10,7 +10,6 @@ import io.trivet.core.topology.PartitionHealth;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.upgrade.Release;
-import io.trivet.fixture.FixedValues;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.transport.message.NodeInventory;
 import io.trivet.transport.message.NodeInventory.Reading;
@@ -70,11 +69,5 @@ final class GroupCheckTest {
     @Test
     void theSameSharesAreNormalWithFewPartitions() {
         assertEquals(CheckResult.Status.OK, check(map(4), true).status());
-    }
-
-    @Test
-    void skipsAClusterWithoutGroups() {
-        ClusterMap upgraded = FixedValues.withFirstClusterVersion(map(128));
-        assertEquals(CheckResult.Status.SKIPPED, check(upgraded, true).status());
     }
 }

@@ -42,9 +42,9 @@ final class StubLane implements RpcHandler {
                     .filter(partition -> !verified.contains(partition))
                     .toList();
             boolean some = notHere.size() < listing.query().partitions().size();
-            return Future.succeededFuture(new KeyPage(new LanePage(some ? items() : List.of(), false, notHere), true));
+            return Future.succeededFuture(new KeyPage(new LanePage(some ? items() : List.of(), false, notHere)));
         } else if (request instanceof RpcRequest.ListStoredKeys) {
-            return Future.succeededFuture(new KeyPage(new LanePage(items(), false, List.of()), false));
+            return Future.succeededFuture(new KeyPage(new LanePage(items(), false, List.of())));
         } else if (request instanceof RpcRequest.GetStoredRow one) {
             return Future.succeededFuture(new RpcResponse.StoredRow(Optional.ofNullable(stored.get(one.key()))));
         }

@@ -18,7 +18,7 @@ final class UsersFormatTest {
 
     @Test
     void usersFiles() throws IOException {
-        SampleFile file = new SampleFile(1, "users");
+        SampleFile file = new SampleFile("users");
         file.addEach(
                 FORMAT,
                 "role",
@@ -36,12 +36,7 @@ final class UsersFormatTest {
                         List.of(new StoredToken(StoredToken.hash("abc"), Instant.parse("2030-01-31T00:00:00Z"))),
                         Optional.of("shop.example"),
                         new OidcNames(List.of("subject"), List.of("group"))));
-        file.verify(UserEntry.class);
-    }
 
-    @Test
-    void usersOfTheSecondClusterVersion() throws IOException {
-        SampleFile file = new SampleFile(2, "users");
         file.add(
                 FORMAT,
                 "emergency",
@@ -51,6 +46,6 @@ final class UsersFormatTest {
                 "cluster",
                 new ClusterUsers(
                         SampleUsers.directory(List.of(SampleUsers.CLIENT)).entries(), List.of("bob")));
-        file.verify();
+        file.verify(UserEntry.class);
     }
 }

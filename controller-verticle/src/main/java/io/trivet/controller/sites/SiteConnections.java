@@ -100,7 +100,7 @@ final class SiteConnections implements LinkTransport {
                 row.versions().stream().map(SiteConnections::restorable).toList());
     }
 
-    /** Rows that release 1.0.0 has stored can have any expiry and type. A refusal would block the link. */
+    /** A restore would reject an invalid expiry or type. A refusal here would block the link. */
     private static Version restorable(Version sent) {
         long expiresAt = sent.expiresAt() == KeyState.NEVER
                 ? KeyState.NEVER

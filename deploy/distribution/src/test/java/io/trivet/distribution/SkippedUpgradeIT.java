@@ -68,8 +68,7 @@ class SkippedUpgradeIT extends VertxRunFixture {
     }
 
     private static void announceSecondVersion(ClusterConnection controller) {
-        ClusterMap map =
-                FixedValues.FIRST_MAP.nextVersion().raiseClusterVersion(2).build();
+        ClusterMap map = FixedValues.withClusterVersion(2, FixedValues.FIRST_MAP);
         Heartbeat.Header header =
                 new Heartbeat.Header("c1", new Release("1.2.0", 2, 3), Optional.of(Heartbeat.Cluster.of(map)));
         controller.publish(EventBusAddresses.MAPS, Buffer.buffer(ClusterMapCodec.encodeUpdate(map)));

@@ -16,7 +16,7 @@ final class MapEntryFormatTest {
 
     @Test
     void keysAndValues() throws IOException {
-        SampleFile file = new SampleFile(1, "shared-data");
+        SampleFile file = new SampleFile("shared-data");
         List<Object> objects = List.of(
                 "a",
                 'b',

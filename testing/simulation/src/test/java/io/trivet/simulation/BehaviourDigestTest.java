@@ -13,12 +13,12 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("b22535e7a01df328", digest("--seeds", "32"));
+        assertEquals("9caa729beb2287a0", digest("--seeds", "32"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("15ebcd449e11b2e4", digest("--seeds", "10", "--watch"));
+        assertEquals("ac5869389cfa458b", digest("--seeds", "10", "--watch"));
     }
 
     @Test

@@ -152,16 +152,6 @@ final class RefillQuorumCheckTest {
     }
 
     @Test
-    void anAutomaticRefillWaitsForTheFinalization() {
-        serve(map.version(), 2);
-        lead(6, 6, Impairments.NONE, WorkerSet.empty());
-        ClusterMap.Header third =
-                new ClusterMap.Header(3, map.clusterId(), map.version(), map.policy(), 3, 0, false, List.of());
-        assertOnlyAnOperatorMayRefill(
-                "finalized", new ClusterMap(third, map.workers(), map.partitions(), map.mapVoters(), map.users()));
-    }
-
-    @Test
     void anAutomaticRefillDoesNotUndoADrain() {
         serve(map.version(), 2);
         lead(6, 6, Impairments.NONE, WorkerSet.empty());

@@ -31,7 +31,7 @@ final class StoredRowFormatTest {
 
     @Test
     void columns() throws IOException {
-        SampleFile file = new SampleFile(1, "row-columns");
+        SampleFile file = new SampleFile("row-columns");
         SampleFormat<Row> state =
                 SampleFormat.ofBuffers(row -> (Buffer) columnsOf(row).get(STATE_COLUMN), StateColumn::decode);
         Map.of("plain", ROW, "tombstone", TOMBSTONE, "full", FULL_ROW).forEach((name, row) -> {
@@ -40,14 +40,8 @@ final class StoredRowFormatTest {
             others.remove(STATE_COLUMN);
             file.addResult(name + ".others", others);
         });
-        file.verify();
-    }
-
-    @Test
-    void stateWithAHistory() throws IOException {
-        SampleFile file = new SampleFile(3, "row-columns");
         file.add(
-                SampleFormat.ofBuffers(row -> (Buffer) columnsOf(row).get(STATE_COLUMN), StateColumn::decode),
+                state,
                 "history.state",
                 new Row(TOMBSTONE.stamp(), TOMBSTONE.state().withHistory(new StoredHistory(KEY, 900))));
         file.verify();
@@ -65,7 +59,7 @@ final class StoredRowFormatTest {
 
     @Test
     void logRecords() throws IOException {
-        SampleFile file = new SampleFile(1, "log-records");
+        SampleFile file = new SampleFile("log-records");
         file.add(recordAfter(new byte[0]), "whole-row", FULL_ROW);
         Row changed =
                 new Row(new RowStamp(Ballot.of(4, 1, 1), 1), FULL_ROW.state().withValueBytes(Bytes.utf8("next")));

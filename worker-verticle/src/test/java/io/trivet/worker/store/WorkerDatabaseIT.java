@@ -167,7 +167,6 @@ class WorkerDatabaseIT {
                         ClusterPolicy.of(1),
                         2,
                         ClusterMap.NEVER_RECOVERED,
-                        false,
                         List.of()),
                 List.of(worker),
                 List.of(new ClusterMap.Assignment(config, 1)),

@@ -75,7 +75,7 @@ public record Heartbeat(
      * @param verifiedCount the number of partitions whose stored rows the leader has verified
      * @param missedWrites the number of keys that some replica is known to have missed
      * @param foundSlow the other workers that should not lead, in the view of this one
-     * @param foundBehind the other workers that may lack many rows of these partitions; empty before cluster version 4
+     * @param foundBehind the other workers that may lack many rows of these partitions
      */
     public record PartitionReport(
             Map<Integer, Ballot> leaderBallots,

@@ -17,7 +17,7 @@ import io.vertx.core.buffer.Buffer;
  * is added at the end, when their number is known.
  */
 final class MessageBatchCodec {
-    private static final int FORMAT = 3;
+    private static final int FORMAT = 5;
 
     private static final int REQUEST = 0;
     private static final int RESPONSE = 1;

@@ -3,7 +3,6 @@ package io.trivet.transport.message;
 import static io.trivet.core.format.Formats.BALLOT;
 import static io.trivet.core.format.Formats.INT;
 import static io.trivet.core.format.Formats.LONG;
-import static io.trivet.core.format.Formats.always;
 import static io.trivet.core.format.Formats.fields;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -31,22 +30,20 @@ class FormatTableTest {
 
     private record Dot() implements Shape {}
 
-    private final FormatTable<Shape> shapes =
-            table().add(3, Box.class, INT, always(1)).add(7, Box.class, INT, INT);
+    private final FormatTable<Shape> shapes = table().add(7, Box.class, INT, INT);
 
     @Test
-    void writesTheFirstLineThatFits() {
-        assertEquals("0305", encode(shapes, new Box(5, 1)));
+    void writesTheCodeAndThenTheComponents() {
         assertEquals("070502", encode(shapes, new Box(5, 2)));
-        assertEquals(new Box(5, 1), decode(shapes, "0305"));
+
         assertEquals(new Box(5, 2), decode(shapes, "070502"));
     }
 
     @Test
     void rejectsMalformedInput() {
         assertMalformed("unknown shape", () -> decode(shapes, "04"));
-        assertMalformed("redundant form of the shape", () -> decode(shapes, "070501"));
-        assertMalformed("a box without width", () -> decode(shapes, "0300"));
+
+        assertMalformed("a box without width", () -> decode(shapes, "070002"));
     }
 
     @Test
@@ -64,7 +61,7 @@ class FormatTableTest {
         assertMistake("has no format", () -> encode(shapes, new Dot()));
         assertMistake("has two lines", () -> shapes.add(7, Dot.class));
         assertMistake("has 2 components", () -> encode(table().add(0, Box.class, INT), box));
-        assertMistake("allows only 1", () -> encode(table().add(0, Box.class, INT, always(1)), box));
+        assertMistake("has two lines", () -> shapes.add(8, Box.class, INT, INT));
         assertThrows(ClassCastException.class, () -> encode(table().add(0, Box.class, INT, LONG), box));
     }
 

@@ -47,7 +47,6 @@ import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.watch.ChangePoll;
 import io.trivet.core.watch.PrefixSet;
 import io.trivet.core.watch.WatchPosition;
-import io.trivet.fixture.FixedValues;
 import io.trivet.fixture.SampleFile;
 import io.trivet.fixture.SampleFormat;
 import java.io.IOException;
@@ -61,11 +60,6 @@ final class RequestFormatTest {
     private static final SampleFormat<RpcRequest<?>> FORMAT =
             SampleFormat.ofFields(RpcCodec.REQUEST::write, RpcCodec.REQUEST::read);
 
-    private static final RpcRequest<?> SET_USERS = new RpcRequest.RunCommand(new AdminCommand.SetUsers(40, KEY));
-
-    private static final RpcRequest<?> SET_QUOTA = new RpcRequest.RunCommand(
-            new AdminCommand.Conditional(new AdminCommand.SetQuota(new Quota(KEY, 1L << 30, 500)), 40));
-
     private static final LaneQuery SPAN = new LaneQuery(
             List.of(5, 200),
             new KeySpan(KEY, Bytes.utf8("a"), Bytes.utf8("z"), true, Bytes.utf8("/"), OTHER_KEY, false, 0),
@@ -73,63 +67,29 @@ final class RequestFormatTest {
             true,
             7);
 
-    private static final RpcRequest<?> LIST_SPAN = new RpcRequest.ToReplica(
-            new ReplicaRequest.ListSpan(List.of(new ReplicaRequest.PartitionBallot(5, BALLOT)), SPAN.span(), 100));
-
-    private final SampleFile file = new SampleFile(1, "requests");
-    private final SampleFile third = new SampleFile(3, "requests");
+    private final SampleFile file = new SampleFile("requests");
 
     @Test
     void requests() throws IOException {
-        file.leaveToLaterVersion(new RpcRequest.GetInventory());
-        file.leaveToLaterVersion(LIST_SPAN);
-        List.of(SET_QUOTA, new RpcRequest.GetQuotaUse()).forEach(file::leaveToLaterVersion);
-        addThird("replica.read-stamp", new RpcRequest.ToReplica(new ReplicaRequest.ReadStamp(5, BALLOT, KEY)));
-        addThird("replica.check-range", new RpcRequest.ToReplica(new ReplicaRequest.CheckRange(5, BALLOT, KEY, 100)));
-        addThird("get-activity", new RpcRequest.GetActivity());
-        ChangePoll filtered = new ChangePoll(List.of(), true, 500, Optional.empty(), new PrefixSet(List.of(KEY)));
-        third.add(FORMAT, "poll-filtered-changes", new RpcRequest.PollChanges(filtered));
-        addThird("scrub-now", new RpcRequest.ScrubNow(5, KEY, true));
-        for (RowDamage.Kind kind : RowDamage.Kind.values()) {
-            addThird("report-damage." + kind, new RpcRequest.ReportDamage(5, KEY, kind));
-        }
-        addHistories();
-        third.verify();
         addNodeRequests();
+        addLists();
         addCommands();
         addReplicaRequests();
         addOperations();
         addTransactionSteps();
+        addHistories();
         addBackupsAndLinks();
-        file.leaveToLaterVersion(SET_USERS);
-        List.of(SnapshotMark.Step.values()).forEach(step -> file.leaveToLaterVersion(mark(step)));
         file.verify(RpcRequest.class);
     }
 
-    @Test
-    void requestsOfTheSecondClusterVersion() throws IOException {
-        SampleFile second = new SampleFile(2, "requests");
-        second.add(FORMAT, "get-inventory", new RpcRequest.GetInventory());
-        TransactionStep.Query query = new TransactionStep.Query(List.of(new Condition.Held(KEY, ID, 300)), 1_000);
-        second.add(
-                FORMAT,
-                "execute.inspect-grant",
-                execute(new TransactionStep.Inspect(query, true), Precondition.NONE, false));
-        TransactionStep limited =
-                new TransactionStep.WriteIntent(9, 500, Optional.empty(), Optional.empty(), query, 700);
-        second.add(FORMAT, "execute.write-intent-with-limit", execute(limited, Precondition.NONE, false));
-        second.add(
-                FORMAT,
-                "execute.increment-with-min",
-                execute(new Action.Increment(-1, 60_000, 100, -5), Precondition.NONE, false));
-        second.add(FORMAT, "command.set-users", SET_USERS);
-        second.add(FORMAT, "list-span", new RpcRequest.ListKeys(SPAN));
-        second.addEach(FORMAT, "mark", SnapshotMark.Step.values(), RequestFormatTest::mark);
-        second.verify();
-    }
-
-    private static RpcRequest<?> mark(SnapshotMark.Step step) {
-        return new RpcRequest.Mark(new SnapshotMark(SPAN, step));
+    private void addLists() {
+        add("list-keys", new RpcRequest.ListKeys(SPAN));
+        add(
+                "list-small",
+                new RpcRequest.ListKeys(new LaneQuery(
+                        List.of(5, 200), SPAN.span().withExpiryCutoff(TIME), 100, false, LaneQuery.OWN_MARK, true)));
+        file.addEach(
+                FORMAT, "mark", SnapshotMark.Step.values(), step -> new RpcRequest.Mark(new SnapshotMark(SPAN, step)));
     }
 
     private void addNodeRequests() {
@@ -141,18 +101,24 @@ final class RequestFormatTest {
         add("declare-lost", new RpcRequest.DeclareLost(ID, List.of(new UUID(1, 2))));
         add("take-leadership", new RpcRequest.TakeLeadership(-1));
         add("transfer-leadership", new RpcRequest.TransferLeadership(5, 3));
-        add(
-                "list-keys",
-                new RpcRequest.ListKeys(
-                        new LaneQuery(List.of(5, 200), KeySpan.of(KEY, OTHER_KEY), 100, true, LaneQuery.NO_SNAPSHOT)));
+        add("get-inventory", new RpcRequest.GetInventory());
+        add("get-activity", new RpcRequest.GetActivity());
+        add("get-quota-use", new RpcRequest.GetQuotaUse());
+        add("scrub-now", new RpcRequest.ScrubNow(5, KEY, true));
+        file.addEach(
+                FORMAT, "report-damage", RowDamage.Kind.values(), kind -> new RpcRequest.ReportDamage(5, KEY, kind));
         add("get-stored-row", new RpcRequest.GetStoredRow(5, KEY));
         add("list-stored-keys", new RpcRequest.ListStoredKeys(KEY, 100, true));
         List<ChangePoll.PartitionPosition> positions =
                 List.of(new ChangePoll.PartitionPosition(5, new WatchPosition(BALLOT, 9)));
         add(
                 "poll-changes",
-                new RpcRequest.PollChanges(
-                        new ChangePoll(positions, true, 500, Optional.of(new PrefixSet(List.of(KEY))), PrefixSet.ALL)));
+                new RpcRequest.PollChanges(new ChangePoll(
+                        positions,
+                        true,
+                        500,
+                        Optional.of(new PrefixSet(List.of(KEY))),
+                        new PrefixSet(List.of(OTHER_KEY)))));
     }
 
     private void addCommands() {
@@ -162,6 +128,8 @@ final class RequestFormatTest {
         addCommand("rebalance", new AdminCommand.Rebalance());
         addCommand("finalize-upgrade", new AdminCommand.FinalizeUpgrade());
         addCommand("recover", new AdminCommand.Recover(WorkerSet.of(1, 3)));
+        addCommand("set-users", new AdminCommand.SetUsers(40, KEY));
+        addCommand("set-quota", new AdminCommand.SetQuota(new Quota(KEY, 1L << 30, 500)));
         addCommand("conditional", new AdminCommand.Conditional(new AdminCommand.Drain(3), 40));
     }
 
@@ -172,7 +140,11 @@ final class RequestFormatTest {
                 new ReplicaRequest.Accept(
                         5, BALLOT, List.of(new Row.Entry(KEY, FULL_ROW), new Row.Entry(OTHER_KEY, TOMBSTONE))));
         addToReplica("read", new ReplicaRequest.Read(5, BALLOT, List.of(KEY, OTHER_KEY)));
-        addToReplica("confirm", new ReplicaRequest.Confirm(List.of(new ReplicaRequest.PartitionBallot(5, BALLOT))));
+        List<ReplicaRequest.PartitionBallot> ballots = List.of(new ReplicaRequest.PartitionBallot(5, BALLOT));
+        addToReplica("confirm", new ReplicaRequest.Confirm(ballots));
+        addToReplica("list-span", new ReplicaRequest.ListSpan(ballots, SPAN.span(), 100));
+        addToReplica("read-stamp", new ReplicaRequest.ReadStamp(5, BALLOT, KEY));
+        addToReplica("check-range", new ReplicaRequest.CheckRange(5, BALLOT, KEY, 100));
         addToReplica("purge", new ReplicaRequest.Purge(5, BALLOT, KEY, OLDER_STAMP));
         addToReplica("digest", new ReplicaRequest.Digest(5, BALLOT, KEY, 100));
         addToReplica("read-range", new ReplicaRequest.ReadRange(5, BALLOT, KEY, 100));
@@ -189,7 +161,7 @@ final class RequestFormatTest {
         addAction("put", new Action.Put(VALUE.bytes(), "text/plain", 60_000, Optional.empty()));
         addAction("restore", new Action.Put(VALUE.bytes(), "", 0, Optional.of(new Action.Saved(7, TIME))));
         addAction("delete", new Action.Delete());
-        addAction("increment", new Action.Increment(-1, 60_000, 100, Action.Increment.NO_MIN));
+        addAction("increment", new Action.Increment(-1, 60_000, 100, -5));
         addAction("touch", new Action.Touch(60_000));
         addAction("acquire", new Action.Acquire(ID, "owner", 3, 5_000, 400));
         addAction("renew", new Action.Renew(ID));
@@ -204,49 +176,35 @@ final class RequestFormatTest {
 
     private void addTransactionSteps() {
         TransactionStep.Query query = new TransactionStep.Query(
-                List.of(new Condition.Held(KEY, ID), new Condition.Matches(KEY, Precondition.ifAbsent())), 1_000);
+                List.of(new Condition.Held(KEY, ID, 300), new Condition.Matches(KEY, Precondition.ifAbsent())), 1_000);
         addAction(
                 "write-intent",
                 new TransactionStep.WriteIntent(
-                        9, 500, Optional.of(INTENT_NAME), Optional.of(new Action.Delete()), query));
+                        9, 500, Optional.of(INTENT_NAME), Optional.of(new Action.Delete()), query, 700));
         addAction("inspect", new TransactionStep.Inspect(query, true));
-        addAction("resolve", new TransactionStep.Resolve(STAMP, true));
+        CommitInfo info = new CommitInfo(TIME, 2);
+        addAction("resolve", new TransactionStep.Resolve(STAMP, true, info));
         file.addEach(
                 FORMAT,
                 "execute.decide",
-                FixedValues.firstDecisionKinds(),
+                Decision.Kind.values(),
                 kind -> execute(
-                        new TransactionStep.Decide(STAMP, Optional.of(new Decision(kind, 7)), List.of(INTENT_NAME)),
+                        new TransactionStep.Decide(
+                                STAMP, Optional.of(new Decision(kind, 7)), List.of(INTENT_NAME), info),
                         Precondition.NONE,
                         false));
     }
 
-    @Test
-    void fourthVersion() throws IOException {
-        SampleFile fourth = new SampleFile(4, "requests");
-        CommitInfo info = new CommitInfo(TIME, 2);
-        Action decide = new TransactionStep.Decide(STAMP, Optional.of(Decision.COMMITTED), List.of(INTENT_NAME), info);
-        Action resolve = new TransactionStep.Resolve(STAMP, true, info);
-        fourth.add(FORMAT, "execute.decide-with-info", execute(decide, Precondition.NONE, false));
-        fourth.add(FORMAT, "execute.resolve-with-info", execute(resolve, Precondition.NONE, false));
-        fourth.add(FORMAT, "replica.list-span", LIST_SPAN);
-        fourth.add(FORMAT, "command.set-quota", SET_QUOTA);
-        fourth.add(FORMAT, "get-quota-use", new RpcRequest.GetQuotaUse());
-        LaneQuery small = new LaneQuery(List.of(5, 200), SPAN.span(), 100, true, LaneQuery.OWN_MARK, true);
-        fourth.add(FORMAT, "list-small", new RpcRequest.ListKeys(small));
-        fourth.verify();
-    }
-
     private void addHistories() {
-        Optional<Decision> declined = Optional.of(new Decision(Decision.Kind.REVERT_DECLINED, 7));
+
         addWithAuthor("get-with-history", Action.Get.WITH_HISTORY);
         addWithAuthor("revert", new Action.Revert(40, 30));
         addWithAuthor("erase", new Action.Erase());
-        addWithAuthor("decide.REVERT_DECLINED", new TransactionStep.Decide(STAMP, declined, List.of()));
+
         Step install =
                 new Step.InstallHistoryRules(new HistoryRules(7, List.of(new HistoryRule(KEY, 10, 900, TIME, 800))));
-        addThird("backup.install-history-rules", new RpcRequest.Backup(new BackupRequest(5, ID, 0, 0, 0, install)));
-        addThird(
+        add("backup.install-history-rules", new RpcRequest.Backup(new BackupRequest(5, ID, 0, 0, 0, install)));
+        add(
                 "list-deleted",
                 new RpcRequest.ListKeys(new LaneQuery(List.of(5), SPAN.span().andDeletedKeys(), 100, false, 0)));
     }
@@ -254,7 +212,7 @@ final class RequestFormatTest {
     private void addWithAuthor(String name, Action action) {
         Operation operation =
                 new Operation(OPERATION, KEY, action, Precondition.NONE, 14, 15, OLDER_OPERATION, new Author("ann", 2));
-        addThird("execute." + name, new RpcRequest.Execute(new OperationRequest(5, operation, false, false, 0, 40)));
+        add("execute." + name, new RpcRequest.Execute(new OperationRequest(5, operation, false, false, 0, 40)));
     }
 
     private void addBackupsAndLinks() {
@@ -277,11 +235,6 @@ final class RequestFormatTest {
 
     private void addCommand(String name, AdminCommand command) {
         add("command." + name, new RpcRequest.RunCommand(command));
-    }
-
-    private void addThird(String name, RpcRequest<?> request) {
-        file.leaveToLaterVersion(request);
-        third.add(FORMAT, name, request);
     }
 
     private void addToReplica(String name, ReplicaRequest<?> request) {

@@ -6,7 +6,6 @@ import static io.trivet.fixture.FixedValues.FULL_ROW;
 import static io.trivet.fixture.FixedValues.INTENT;
 import static io.trivet.fixture.FixedValues.KEY;
 import static io.trivet.fixture.FixedValues.LINEAGE;
-import static io.trivet.fixture.FixedValues.MAP_WITH_QUOTA;
 import static io.trivet.fixture.FixedValues.NEXT_MAP;
 import static io.trivet.fixture.FixedValues.OLDER_BALLOT;
 import static io.trivet.fixture.FixedValues.OLDER_STAMP;
@@ -43,12 +42,9 @@ import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.ChangeBatch;
 import io.trivet.core.watch.WatchPosition;
-import io.trivet.fixture.FixedValues;
 import io.trivet.fixture.SampleFile;
 import io.trivet.fixture.SampleFormat;
 import java.io.IOException;
-import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,16 +55,9 @@ final class ResponseFormatTest {
     private static final SampleFormat<RpcResponse> FORMAT =
             SampleFormat.ofFields(RpcCodec.RESPONSE::write, RpcCodec.RESPONSE::read);
     private static final ListedKey WITH_VALUE =
-            withoutFencingNumber(ListedKey.of(KEY, FULL_ROW, true).orElseThrow());
+            ListedKey.of(KEY, FULL_ROW, true).orElseThrow();
 
-    private static final RpcResponse QUOTA_REPORT = new RpcResponse.QuotaReport(Map.of(
-            KEY, Map.of(5, new PartitionUse(new QuotaUse(-2, 900, 300, 4, 50), false))));
-
-    private static final RpcResponse SPAN_PAGE = new RpcResponse.FromReplica(new ReplicaResponse.SpanPage(new ListPage(
-            List.of(ListedKey.of(KEY, FULL_ROW, false).orElseThrow(), ListedKey.doubtful(OTHER_KEY)), true)));
-
-    private final SampleFile file = new SampleFile(1, "responses");
-    private final SampleFile third = new SampleFile(3, "responses");
+    private final SampleFile file = new SampleFile("responses");
 
     @Test
     void responses() throws IOException {
@@ -76,57 +65,24 @@ final class ResponseFormatTest {
         addPages();
         addReplicaResponses();
         addOutcomes();
-        RpcResponse inventory = new RpcResponse.Inventory(new NodeInventory(
-                300,
-                List.of(new NodeInventory.Reading("gauge", "subject", 7)),
-                List.of(new NodeInventory.Shared("REPLICAS", "4e074085", "3"))));
-        file.leaveToLaterVersion(inventory);
-        RpcResponse marked = new RpcResponse.Marked(new SnapshotMark.Answer(true, 300));
-        file.leaveToLaterVersion(marked);
-        addThird(
+        addReports();
+        file.verify(RpcResponse.class);
+    }
+
+    private void addReports() {
+        add(
+                "inventory",
+                new RpcResponse.Inventory(new NodeInventory(
+                        300,
+                        List.of(new NodeInventory.Reading("gauge", "subject", 7)),
+                        List.of(new NodeInventory.Shared("REPLICAS", "4e074085", "3")))));
+        add(
                 "scrubbed",
                 new RpcResponse.Scrubbed(
                         new ScrubProgress(300, 2, WorkerSet.of(3), WorkerSet.of(4), Optional.of(KEY))));
-        StoredDecision declined = new StoredDecision(STAMP, new Decision(Decision.Kind.REVERT_DECLINED, 7));
-        addThird(
-                "executed.decided.REVERT_DECLINED",
-                executed(new StepReply.Ended(StepReply.Fate.REMOVED, Optional.of(declined))));
-        addThird("activity", new RpcResponse.Activity(KEY));
-        addThird("replica.stamp", new RpcResponse.FromReplica(new ReplicaResponse.Stamp(Optional.of(STAMP))));
-        addThird("replica.unreadable", new RpcResponse.FromReplica(new ReplicaResponse.Unreadable(KEY)));
-        addThird(
-                "executed.rejected.DAMAGED",
-                executed(OperationOutcome.Rejected.because(OperationOutcome.Reason.DAMAGED)));
-        addThird("executed.rejected.DISK_FULL", executed(OperationOutcome.Rejected.DISK_FULL));
-        addThird("backup.IN_DOUBT", new RpcResponse.BackupPart(BackupResponse.of(BackupResponse.Status.IN_DOUBT)));
-        file.leaveToLaterVersion(SPAN_PAGE);
-        file.leaveToLaterVersion(QUOTA_REPORT);
-        file.leaveToLaterVersion(MAP_WITH_QUOTA);
-        file.verify(RpcResponse.class);
-        third.verify();
-        SampleFile second = new SampleFile(2, "responses");
-        second.add(FORMAT, "inventory", inventory);
-        second.add(FORMAT, "marked", marked);
-        List<ListedKey> items = List.of(ListedKey.of(KEY, FULL_ROW, true).orElseThrow(), ListedKey.folder(OTHER_KEY));
-        second.add(FORMAT, "numbered-key-page", new RpcResponse.KeyPage(new LanePage(items, true, List.of(5)), true));
-        second.verify();
-    }
-
-    @Test
-    void fourthVersion() throws IOException {
-        SampleFile fourth = new SampleFile(4, "responses");
-        StepReply observed = new StepReply.Observed(40, 2, 5, Optional.empty(), STAMP, Optional.empty(), TIME);
-        fourth.add(FORMAT, "executed.observed-with-time", executed(observed));
-        LanePage page = new LanePage(List.of(WITH_VALUE.withHistoryBytes(300)), false, List.of());
-        fourth.add(FORMAT, "key-page-with-history", new RpcResponse.KeyPage(page, true));
-        fourth.add(FORMAT, "numbered-changes", changes(Change.Kind.PUT, 300));
-        fourth.add(FORMAT, "replica.span-page", SPAN_PAGE);
-        fourth.add(FORMAT, "quota-report", QUOTA_REPORT);
-        fourth.verify();
-    }
-
-    private static ListedKey withoutFencingNumber(ListedKey item) {
-        return new ListedKey(item.key(), item.metadata().withFencingNumber(0), item.value(), item.shared(), 0);
+        add("activity", new RpcResponse.Activity(KEY));
+        PartitionUse use = new PartitionUse(new QuotaUse(-2, 900, 300, 4, 50), false);
+        add("quota-report", new RpcResponse.QuotaReport(Map.of(KEY, Map.of(5, use))));
     }
 
     private void addNodeResponses() {
@@ -156,28 +112,26 @@ final class ResponseFormatTest {
     }
 
     private void addPages() {
-        ListedKey withoutValue =
-                withoutFencingNumber(ListedKey.of(OTHER_KEY, ROW, false).orElseThrow());
-        add(
-                "key-page",
-                new RpcResponse.KeyPage(new LanePage(List.of(WITH_VALUE, withoutValue), true, List.of(5)), false));
+        List<ListedKey> items =
+                List.of(WITH_VALUE.withHistoryBytes(300), WITH_VALUE.withoutValue(), ListedKey.folder(OTHER_KEY));
+        add("key-page", new RpcResponse.KeyPage(new LanePage(items, true, List.of(5))));
+        add("marked", new RpcResponse.Marked(new SnapshotMark.Answer(true, 300)));
         add("feed", new RpcResponse.LinkPage(PAGE));
         file.addEach(
                 FORMAT,
                 "backup",
-                EnumSet.range(BackupResponse.Status.DONE, BackupResponse.Status.START_AGAIN)
-                        .toArray(BackupResponse.Status[]::new),
+                BackupResponse.Status.values(),
                 status -> new RpcResponse.BackupPart(
                         new BackupResponse(status, List.of(WITH_VALUE), List.of(OTHER_KEY), Map.of(KEY, INTENT))));
-        file.addEach(FORMAT, "changes", Change.Kind.values(), kind -> changes(kind, 0));
+        file.addEach(FORMAT, "changes", Change.Kind.values(), ResponseFormatTest::changes);
     }
 
-    private static RpcResponse changes(Change.Kind kind, long fencingNumber) {
-        KeyMetadata metadata = new KeyMetadata(OLDER_STAMP, 7, TIME + 1, TIME, "text/plain", 5, fencingNumber);
+    private static RpcResponse changes(Change.Kind kind) {
+        KeyMetadata metadata = new KeyMetadata(OLDER_STAMP, 7, TIME + 1, TIME, "text/plain", 5, 300);
         Change change = new Change(KEY, STAMP, kind, metadata, Optional.of(VALUE.bytes()));
         ChangeBatch.PartitionChanges changes = new ChangeBatch.PartitionChanges(
                 5, new WatchPosition(OLDER_BALLOT, 8), new WatchPosition(BALLOT, 9), false, List.of(change));
-        return new RpcResponse.PolledChanges(new ChangeBatch(List.of(changes), List.of(6)), fencingNumber > 0);
+        return new RpcResponse.PolledChanges(new ChangeBatch(List.of(changes), List.of(6)));
     }
 
     private void addReplicaResponses() {
@@ -194,6 +148,10 @@ final class ResponseFormatTest {
                 "key-page",
                 new ReplicaResponse.KeyPage(List.of(new ReplicaResponse.RowSummary(KEY, STAMP, true, TIME)), false));
         addFromReplica("row-page", new ReplicaResponse.RowPage(List.of(new Row.Entry(KEY, FULL_ROW)), true));
+        addFromReplica("stamp", new ReplicaResponse.Stamp(Optional.of(STAMP)));
+        addFromReplica("unreadable", new ReplicaResponse.Unreadable(KEY));
+        List<ListedKey> witnessed = List.of(WITH_VALUE.withoutValue(), ListedKey.doubtful(OTHER_KEY));
+        addFromReplica("span-page", new ReplicaResponse.SpanPage(new ListPage(witnessed, true)));
         addFromReplica("position", new ReplicaResponse.Position(900));
         addFromReplica("leading", new ReplicaResponse.Leading(BALLOT));
         addFromReplica("not-leading", new ReplicaResponse.NotLeading());
@@ -206,7 +164,7 @@ final class ResponseFormatTest {
         add(
                 "executed.observed",
                 executed(new StepReply.Observed(
-                        40, 2, 5, Optional.of(ROW), OLDER_STAMP, Optional.of(reply(WriteReply.Kind.CREATED)), 0)));
+                        40, 2, 5, Optional.of(ROW), OLDER_STAMP, Optional.of(reply(WriteReply.Kind.CREATED)), TIME)));
         file.addEach(
                 FORMAT,
                 "executed.done",
@@ -215,7 +173,7 @@ final class ResponseFormatTest {
         file.addEach(
                 FORMAT,
                 "executed.rejected",
-                Arrays.copyOf(OperationOutcome.Reason.values(), OperationOutcome.Reason.BLOCKED.ordinal() + 1),
+                OperationOutcome.Reason.values(),
                 reason -> executed(new OperationOutcome.Rejected(reason, 30, OPERATION, "")));
         add("executed.overloaded", executed(OperationOutcome.Rejected.overloaded(LimitName.CACHED_KEYS)));
         file.addEach(
@@ -226,18 +184,13 @@ final class ResponseFormatTest {
         file.addEach(
                 FORMAT,
                 "executed.decided",
-                FixedValues.firstDecisionKinds(),
+                Decision.Kind.values(),
                 kind -> executed(new StepReply.Ended(
                         StepReply.Fate.REMOVED, Optional.of(new StoredDecision(STAMP, new Decision(kind, 7))))));
     }
 
     private void add(String name, RpcResponse response) {
         file.add(FORMAT, name, response);
-    }
-
-    private void addThird(String name, RpcResponse response) {
-        file.leaveToLaterVersion(response);
-        third.add(FORMAT, name, response);
     }
 
     private void addFromReplica(String name, ReplicaResponse response) {

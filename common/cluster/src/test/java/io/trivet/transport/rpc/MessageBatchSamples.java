@@ -97,8 +97,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcResponse.Clock(random.nextLong()),
                 RpcResponse.Ok::new,
                 () -> new RpcResponse.KeyPage(
-                        new LanePage(listOf(4, this::listedKey), random.nextBoolean(), listOf(4, this::partition)),
-                        random.nextBoolean()),
+                        new LanePage(listOf(4, this::listedKey), random.nextBoolean(), listOf(4, this::partition))),
                 () -> new RpcResponse.Activity(bytes()),
                 () -> new RpcResponse.QuotaReport(Map.of(
                         bytes(),
@@ -111,8 +110,7 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcResponse.Marked(new SnapshotMark.Answer(random.nextBoolean(), natural())),
                 () -> new RpcResponse.StoredRow(optional(this::row)),
                 () -> new RpcResponse.CommandResult(oneOf(statuses()), natural(), text()),
-                () -> new RpcResponse.PolledChanges(changes(0), false),
-                () -> new RpcResponse.PolledChanges(changes(number()), true),
+                () -> new RpcResponse.PolledChanges(changes()),
                 () -> new RpcResponse.BackupPart(backupResponse()),
                 () -> new RpcResponse.LinkPage(pullPage()),
                 () -> new RpcResponse.Failed(text()));
@@ -196,13 +194,13 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 random.nextBoolean() ? PrefixSet.ALL : new PrefixSet(listOf(3, this::bytes)));
     }
 
-    private ChangeBatch changes(long fencingNumber) {
-        return new ChangeBatch(listOf(3, () -> partitionChanges(fencingNumber)), listOf(4, this::partition));
+    private ChangeBatch changes() {
+        return new ChangeBatch(listOf(3, this::partitionChanges), listOf(4, this::partition));
     }
 
-    private ChangeBatch.PartitionChanges partitionChanges(long fencingNumber) {
+    private ChangeBatch.PartitionChanges partitionChanges() {
         return new ChangeBatch.PartitionChanges(
-                partition(), position(), position(), random.nextBoolean(), listOf(3, () -> change(fencingNumber)));
+                partition(), position(), position(), random.nextBoolean(), listOf(3, this::change));
     }
 
     private WatchPosition position() {
@@ -210,9 +208,9 @@ public final class MessageBatchSamples extends ProtocolSamples {
         return new WatchPosition(stamp.ballot(), stamp.step());
     }
 
-    private Change change(long fencingNumber) {
+    private Change change() {
         Change.Kind kind = Change.Kind.values()[random.nextInt(3)];
-        return new Change(bytes(), stamp(), kind, metadata(fencingNumber), optional(this::bytes));
+        return new Change(bytes(), stamp(), kind, metadata(), optional(this::bytes));
     }
 
     private AdminCommand command() {
@@ -245,11 +243,11 @@ public final class MessageBatchSamples extends ProtocolSamples {
 
     private ListedKey listedKey() {
         Optional<Bytes> value = optional(this::bytes);
-        return new ListedKey(bytes(), metadata(0), value, value.isPresent() ? bytes() : Bytes.EMPTY, 0);
+        return new ListedKey(bytes(), metadata(), value, bytes(), natural());
     }
 
-    private KeyMetadata metadata(long fencingNumber) {
-        return new KeyMetadata(stamp(), number(), number(), number(), text(), natural(), fencingNumber);
+    private KeyMetadata metadata() {
+        return new KeyMetadata(stamp(), number(), number(), number(), text(), natural(), number());
     }
 
     public ClusterMap map() {

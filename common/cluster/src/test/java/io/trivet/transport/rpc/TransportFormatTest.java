@@ -24,7 +24,7 @@ final class TransportFormatTest {
 
     @Test
     void batches() throws IOException {
-        SampleFile file = new SampleFile(1, "batches");
+        SampleFile file = new SampleFile("batches");
         MessageBatch.Sender sender =
                 new MessageBatch.Sender(NODE + "main", new MessageBatch.SenderState(Optional.of(LINEAGE), 40));
         RpcRequest<?> expiring = new RpcRequest.RunCommand(new AdminCommand.Rebalance());
@@ -64,7 +64,7 @@ final class TransportFormatTest {
 
     @Test
     void relayMessages() throws IOException {
-        SampleFile file = new SampleFile(1, "relay-messages");
+        SampleFile file = new SampleFile("relay-messages");
         SampleFormat<RelayMessage> format = SampleFormat.ofBuffers(RelayMessage::encode, RelayMessage::decode);
         file.add(format, "forward", new RelayMessage.Forward(NODE + "main", BODY));
         file.add(format, "probe", new RelayMessage.Probe(NODE, OTHER_NODE, true));

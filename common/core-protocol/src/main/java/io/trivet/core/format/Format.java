@@ -24,11 +24,6 @@ public interface Format<T> {
         return 1;
     }
 
-    /** Returns false if this format would lose a field, because {@link Formats#always} names another value. */
-    default boolean fits(T value) {
-        return true;
-    }
-
     default Format<List<T>> list() {
         int elementBytes = minBytes();
         return Formats.of(

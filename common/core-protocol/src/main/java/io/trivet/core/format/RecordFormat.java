@@ -62,17 +62,6 @@ final class RecordFormat<T> implements Format<T> {
         return sum;
     }
 
-    @Override
-    public boolean fits(T record) {
-        Field[] fields = members().fields();
-        for (int i = 0; i < formats.length; i++) {
-            if (!formats[i].fits(valueOf(fields[i], record))) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     private static Object valueOf(Field field, Object record) {
         try {
             return field.get(record);

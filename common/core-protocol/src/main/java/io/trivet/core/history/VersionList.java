@@ -87,7 +87,7 @@ public record VersionList(HistoryRule rule, List<HistoryEntry> entries) {
         return entries.get(0).kind() != HistoryEntry.Kind.EARLIER;
     }
 
-    /** A touch is stored as a put, which earlier releases can read. Unlike a put, it keeps the ETag. */
+    /** A touch is stored as a put that keeps the ETag. */
     public boolean isTouch(int index) {
         return index > 0
                 && entries.get(index)

@@ -32,7 +32,7 @@ public interface KeyListing {
      * @param bytes the approximate size limit of the page
      * @param snapshot whether the page shows one moment. Then {@code more} means too large, even without any items.
      * @param small whether the query gives up with {@link Page#TOO_LARGE} rather than become costly. That happens if a
-     *     lane has more than {@link #SMALL_BYTES}, or if the first attempt fails. It needs cluster version 4.
+     *     lane has more than {@link #SMALL_BYTES}, or if the first attempt fails.
      */
     record Query(
             KeySpan span, int limit, boolean values, int bytes, boolean snapshot, long timeoutMillis, boolean small) {

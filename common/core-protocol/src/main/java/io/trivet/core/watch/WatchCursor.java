@@ -26,11 +26,11 @@ public record WatchCursor(int clusterTag, int partitions, Map<Integer, WatchPosi
     /** A longer id would not fit into a request header. Such streams have no ids and cannot be resumed. */
     private static final int MAX_ID_LENGTH = 8_000;
 
-    private static final byte FORMAT = 1;
-    /** The number of the only partition follows the header. */
-    private static final byte GROUP_FORMAT = 2;
+    private static final byte FORMAT = 3;
 
-    private static final int HEADER_BYTES = 1 + 2 * Integer.BYTES;
+    /** The format, the tag, the number of partitions, the first partition of the id, and the number of its positions. */
+    private static final int HEADER_BYTES = 1 + 4 * Integer.BYTES;
+
     private static final int POSITION_BYTES = 2 * Long.BYTES;
 
     public WatchCursor {
@@ -56,22 +56,17 @@ public record WatchCursor(int clusterTag, int partitions, Map<Integer, WatchPosi
         if (!isComplete() && positions.size() != 1) {
             return "";
         }
-        ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + bodyBytes(!isComplete(), partitions))
-                .put(isComplete() ? FORMAT : GROUP_FORMAT)
+        ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + POSITION_BYTES * positions.size())
+                .put(FORMAT)
                 .putInt(clusterTag)
-                .putInt(partitions);
-        if (!isComplete()) {
-            positions.keySet().forEach(bytes::putInt);
-        }
+                .putInt(partitions)
+                .putInt(Collections.min(positions.keySet()))
+                .putInt(positions.size());
         // Grouping the ballots and the sequence numbers compresses better.
         positions.values().forEach(position -> bytes.putLong(position.ballot().bits()));
         positions.values().forEach(position -> bytes.putLong(position.sequence()));
         String text = Base64.getUrlEncoder().withoutPadding().encodeToString(deflate(bytes.array()));
         return text.length() > MAX_ID_LENGTH ? "" : text;
-    }
-
-    private static int bodyBytes(boolean isGroup, int partitions) {
-        return isGroup ? Integer.BYTES + POSITION_BYTES : POSITION_BYTES * partitions;
     }
 
     private static byte[] deflate(byte[] bytes) {
@@ -87,8 +82,8 @@ public record WatchCursor(int clusterTag, int partitions, Map<Integer, WatchPosi
     }
 
     /**
-     * Decodes an event id, or returns empty if it is malformed. An id with the wrong partition count yields a cursor
-     * without positions.
+     * Decodes an event id, or returns empty if it is malformed. An id of another format or partition count yields a
+     * cursor without positions, so its watcher gets a reset.
      *
      * @param partitions the number of partitions in the cluster map
      */
@@ -117,28 +112,25 @@ public record WatchCursor(int clusterTag, int partitions, Map<Integer, WatchPosi
         byte format = header.get();
         int clusterTag = header.getInt();
         int claimed = header.getInt();
-        boolean isGroup = format == GROUP_FORMAT;
-        if (format != FORMAT && !isGroup || claimed < 1 || claimed > ClusterMap.MAX_PARTITIONS) {
+        if (claimed < 1 || claimed > ClusterMap.MAX_PARTITIONS) {
             throw new DataFormatException("malformed header");
         }
-        if (claimed != partitions) {
+        if (format != FORMAT || claimed != partitions) {
             return new WatchCursor(clusterTag, claimed, Map.of());
         }
+        int first = header.getInt();
+        int count = header.getInt();
+        if (first < 0 || count < 1 || count > partitions - first) {
+            throw new DataFormatException("unknown partitions");
+        }
         // The spare byte lets the inflater reach the end of its input and verify the checksum.
-        ByteBuffer in = inflate(inflater, bodyBytes(isGroup, partitions) + 1);
-        if (!inflater.finished() || in.remaining() != bodyBytes(isGroup, partitions)) {
+        ByteBuffer in = inflate(inflater, POSITION_BYTES * count + 1);
+        if (!inflater.finished() || in.remaining() != POSITION_BYTES * count) {
             throw new DataFormatException("wrong length");
         }
-        if (isGroup) {
-            return new WatchCursor(clusterTag, partitions, Map.of(in.getInt(), position(in.getLong(), in.getLong())));
-        }
-        long[] ballots = new long[partitions];
-        for (int partition = 0; partition < partitions; partition++) {
-            ballots[partition] = in.getLong();
-        }
         Map<Integer, WatchPosition> positions = new TreeMap<>();
-        for (int partition = 0; partition < partitions; partition++) {
-            positions.put(partition, position(ballots[partition], in.getLong()));
+        for (int i = 0; i < count; i++) {
+            positions.put(first + i, position(in.getLong(i * Long.BYTES), in.getLong((count + i) * Long.BYTES)));
         }
         return new WatchCursor(clusterTag, partitions, positions);
     }

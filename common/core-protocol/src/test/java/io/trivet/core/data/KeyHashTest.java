@@ -141,8 +141,7 @@ class KeyHashTest {
                 key[at] = alphabet[random.nextInt(alphabet.length)];
             }
             KeyHash.groupOf(Arrays.copyOf(key, random.nextInt(key.length)))
-                    .ifPresent(name -> assertEquals(KeyHash.partition(name, 999), KeyHash.partition(key, 999, true)));
-            assertEquals(KeyHash.partition(key, 999), KeyHash.partition(key, 999, false));
+                    .ifPresent(name -> assertEquals(KeyHash.partition(name, 999), KeyHash.partitionOfKey(key, 999)));
         }
     }
 }

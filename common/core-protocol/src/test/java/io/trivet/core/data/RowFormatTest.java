@@ -16,7 +16,6 @@ import io.trivet.core.history.HistoryEntry;
 import io.trivet.core.history.HistoryRule;
 import io.trivet.core.history.HistoryRules;
 import io.trivet.core.history.VersionList;
-import io.trivet.fixture.FixedValues;
 import io.trivet.fixture.SampleFile;
 import io.trivet.fixture.SampleFormat;
 import java.io.IOException;
@@ -33,7 +32,7 @@ final class RowFormatTest {
 
     @Test
     void rows() throws IOException {
-        SampleFile file = new SampleFile(1, "rows");
+        SampleFile file = new SampleFile("rows");
         file.add(ROWS, "plain", ROW);
         file.add(ROWS, "tombstone", TOMBSTONE);
         file.add(ROWS, "full", FULL_ROW);
@@ -44,18 +43,17 @@ final class RowFormatTest {
                         row -> StoredDecision.of(
                                 row.state().recent().operations().get(0).reply())),
                 "decision",
-                FixedValues.firstDecisionKinds(),
+                Decision.Kind.values(),
                 kind -> new StoredDecision(STAMP, new Decision(kind, 4)));
         file.add(
                 through(metadata -> new Row(STAMP, metadata.toState()), row -> PartitionMetadata.of(Optional.of(row))),
                 "watermark",
                 new PartitionMetadata(OPERATION, 5, OLDER_STAMP, 900, Bytes.utf8("sites"), Bytes.EMPTY, TIME));
+        addHistories(file);
         file.verify(Row.class);
     }
 
-    @Test
-    void histories() throws IOException {
-        SampleFile file = new SampleFile(3, "rows");
+    private static void addHistories(SampleFile file) {
         HistoryRule rule = new HistoryRule(KEY, 10, 60_000, TIME, 30_000);
         file.addEach(
                 through(
@@ -82,19 +80,6 @@ final class RowFormatTest {
         file.addResult(
                 "digest.history",
                 digest(KEY, new Row(STAMP, ROW.state().withHistory(new StoredHistory(KEY, TIME))), 0));
-        file.verify();
-    }
-
-    @Test
-    void commitTimes() throws IOException {
-        SampleFile file = new SampleFile(4, "rows");
-        Intent intent = FixedValues.INTENT.committedWith(FixedValues.INTENT.committed(), new CommitInfo(TIME, 2));
-        Row row = new Row(
-                STAMP,
-                ROW.state().withTransactions(new IntentAndDecisions(Optional.of(intent), RecentOperations.NONE)));
-        file.add(ROWS, "commit-info", row);
-        file.addResult("digest.commit-info", digest(KEY, row, 0));
-        file.verify();
     }
 
     private static <T> SampleFormat<T> through(Function<T, Row> toRow, Function<Row, T> fromRow) {
@@ -118,7 +103,7 @@ final class RowFormatTest {
 
     @Test
     void hashes() throws IOException {
-        SampleFile file = new SampleFile(1, "hashes");
+        SampleFile file = new SampleFile("hashes");
         file.addResult("digest.full", digest(KEY, FULL_ROW, 0));
         // The four digests below come from an independent implementation.
         Row.Entry entry = TestRows.entry("key", 3, 9, "value");
@@ -136,16 +121,11 @@ final class RowFormatTest {
                         KeyHash.partition(Bytes.utf8(key).array(), partitions));
             }
         }
-        file.verify();
-    }
 
-    @Test
-    void partitionsOfGroups() throws IOException {
-        SampleFile file = new SampleFile(4, "hashes");
         for (String key : List.of("orders/@42/items/7", "@42/", "@42/@43/a", "orders/@42", "@/a", "a@42/b")) {
-            byte[] bytes = Bytes.utf8(key).array();
-            file.addResult("with-groups." + key, KeyHash.partition(bytes, 1_000, true));
-            file.addResult("without-groups." + key, KeyHash.partition(bytes, 1_000, false));
+            file.addResult(
+                    "partition-of-key." + key,
+                    KeyHash.partitionOfKey(Bytes.utf8(key).array(), 1_000));
         }
         file.verify();
     }

@@ -30,7 +30,7 @@ final class LinkFormatTest {
 
     @Test
     void links() throws IOException {
-        SampleFile file = new SampleFile(1, "links");
+        SampleFile file = new SampleFile("links");
         file.add(
                 format(LinkCodec.PULL),
                 "pull",

@@ -51,15 +51,7 @@ class FolderCacheTest {
 
     @Test
     void aHitNeedsNoQueryAndEqualsThePageFromTheDatabase() {
-        ListingCluster uncached = new ListingCluster(3, 3);
-        uncached.finalized = false;
-        cluster = new ListingCluster(3, 3);
-        for (ListingCluster each : List.of(cluster, uncached)) {
-            List.of("f", "f/a", "f/b", "f/c/1", "f/c/2", "f/d", "f0").forEach(key -> each.put(key, "old"));
-            IntStream.range(0, 2).forEach(times -> each.list(small("f/")));
-            List.of("f/b", "f/e/1", "f1").forEach(key -> each.put(key, "new"));
-            each.write("f/a", new Operation.Action.Delete());
-        }
+        cluster = changedAfterTwoListsOf("f/");
         assertEquals(List.of("f/b", "f/c/1", "f/c/2", "f/d", "f/e/1"), keys(cluster.list("f/")));
 
         Stream.of(
@@ -76,10 +68,20 @@ class FolderCacheTest {
                         new Query(span, 9, true, 1 << 20, true, 5_000),
                         new Query(span, 9, true, 1 << 20, true, 5_000).asSmall()))
                 .forEach(query -> {
+                    ListingCluster uncached = changedAfterTwoListsOf("other/");
                     assertEquals(uncached.list(query), cluster.list(query), query::toString);
                     assertEquals(0, cluster.queries, query::toString);
                     assertEquals(0, uncached.hits, query::toString);
                 });
+    }
+
+    private static ListingCluster changedAfterTwoListsOf(String prefix) {
+        ListingCluster changed = new ListingCluster(3, 3);
+        List.of("f", "f/a", "f/b", "f/c/1", "f/c/2", "f/d", "f0").forEach(key -> changed.put(key, "old"));
+        IntStream.range(0, 2).forEach(times -> changed.list(small(prefix)));
+        List.of("f/b", "f/e/1", "f1").forEach(key -> changed.put(key, "new"));
+        changed.write("f/a", new Operation.Action.Delete());
+        return changed;
     }
 
     private static KeySpan span(String start, String end, boolean reverse, String delimiter, String after) {

@@ -39,17 +39,4 @@ class ListWitnessesTest {
         assertEquals(List.of("b/1"), keys(page.result()));
         assertEquals(List.of(2), cluster.receiversOf(ListSpan.class));
     }
-
-    /** A node of release 1.2 would drop the whole batch that contains the request. */
-    @Test
-    void asksNoWitnessBeforeTheFinalization() {
-        ListingCluster cluster = new ListingCluster(3, 1);
-        cluster.finalized = false;
-        cluster.put("a/1", "v");
-
-        for (boolean snapshot : List.of(false, false, true)) {
-            assertEquals(List.of("a/1"), keys(cluster.list(ListingCluster.query("a/", snapshot))));
-            assertEquals(List.of(), cluster.receiversOf(ListSpan.class));
-        }
-    }
 }

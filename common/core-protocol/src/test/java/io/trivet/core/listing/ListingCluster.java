@@ -68,7 +68,7 @@ final class ListingCluster implements ListingTransport, WorkerClient {
     int hits;
 
     Predicate<Message> isLost = message -> false;
-    boolean finalized = true;
+
     List<QuotaStatus> quotas = List.of();
 
     /** Decides for each query of a quota's count whether the worker loses its database. */
@@ -158,11 +158,6 @@ final class ListingCluster implements ListingTransport, WorkerClient {
             @Override
             public List<QuotaStatus> quotas() {
                 return quotas;
-            }
-
-            @Override
-            public boolean hasFourthVersion() {
-                return finalized;
             }
         };
         ConsensusListener listener = new ConsensusListener() {

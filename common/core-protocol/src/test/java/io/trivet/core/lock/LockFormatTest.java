@@ -29,7 +29,7 @@ final class LockFormatTest {
 
     @Test
     void locks() throws IOException {
-        SampleFile file = new SampleFile(1, "locks");
+        SampleFile file = new SampleFile("locks");
         file.add(
                 SampleFormat.ofBytes(
                         LockFormatTest::encode, bytes -> decode(bytes).orElseThrow()),

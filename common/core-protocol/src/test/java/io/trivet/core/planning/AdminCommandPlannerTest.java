@@ -156,8 +156,7 @@ class AdminCommandPlannerTest {
 
     @Test
     void usersChangeOnlyFromTheVersionThatTheSenderHasSeen() {
-        ClusterMap first =
-                FixedValues.FIRST_MAP.nextVersion().raiseClusterVersion(2).build();
+        ClusterMap first = FixedValues.FIRST_MAP;
         AdminCommand command = new AdminCommand.SetUsers(0, Bytes.utf8("a"));
         ClusterMap second = AdminCommandPlanner.apply(command, first, null);
         assertEquals(new StoredUsers(second.version(), Bytes.utf8("a")), second.users());

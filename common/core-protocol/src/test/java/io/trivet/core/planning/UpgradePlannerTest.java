@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class UpgradePlannerTest {
     private static final Release OLD = new Release("1.0.0", 1, 1);
     private static final Release NEW = new Release("1.1.0", 1, 2);
-    private static final ClusterMap MAP = FixedValues.withFirstClusterVersion(PlannerFixtures.map(3, "0:ABC", "0:ABC"));
+    private static final ClusterMap MAP = FixedValues.withClusterVersion(1, PlannerFixtures.map(3, "0:ABC", "0:ABC"));
 
     private static UpgradePlanner planner(ClusterMap map, Release controller, Release... workers) {
         List<LiveNode> live = new ArrayList<>(List.of(new LiveNode("c1", OptionalInt.empty(), controller)));

@@ -31,7 +31,7 @@ final class SiteFormatTest {
 
     @Test
     void sites() throws IOException {
-        SampleFile file = new SampleFile(1, "sites");
+        SampleFile file = new SampleFile("sites");
         file.add(SampleFormat.ofBytes(SiteOffer::encode, SiteOffer::decode), "offer", OFFER);
         file.add(
                 SampleFormat.ofBytes(SiteCodec::encode, SiteCodec::decodeSharing),

@@ -43,7 +43,6 @@ class ClusterMapCodecTest {
                         ClusterPolicy.of(Integer.MAX_VALUE),
                         0x8000,
                         Long.MAX_VALUE,
-                        false,
                         List.of()),
                 List.of(worker),
                 partitions,

@@ -2,13 +2,10 @@ package io.trivet.core.topology;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.api.impl.KeyHash;
-import io.trivet.core.upgrade.Release;
-import io.trivet.fixture.FixedValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -139,25 +136,7 @@ class ClusterMapTest {
         ClusterMap later = map.nextVersion().markRecovered().build();
         int partition = later.partitionOf("orders/@42/items/7".getBytes(UTF_8));
 
-        assertTrue(later.hasGroups());
         assertEquals(OptionalInt.of(partition), later.partitionOfPrefix("users/@42/".getBytes(UTF_8)));
         assertEquals(OptionalInt.empty(), later.partitionOfPrefix("users/@42".getBytes(UTF_8)));
-    }
-
-    @Test
-    void anUpgradedClusterNeverGetsGroups() {
-        ClusterMap finalized = FixedValues.withFirstClusterVersion(map)
-                .nextVersion()
-                .raiseClusterVersion(Release.OWN.highest())
-                .markRecovered()
-                .build();
-        ClusterMap stored = ClusterMapCodec.decode(ClusterMapCodec.encode(finalized));
-
-        assertFalse(stored.hasGroups());
-        assertEquals(OptionalInt.empty(), stored.partitionOfPrefix("@42/".getBytes(UTF_8)));
-        for (int i = 0; i < 100; i++) {
-            byte[] key = ("@42/" + i).getBytes(UTF_8);
-            assertEquals(KeyHash.partition(key, 8), stored.partitionOf(key));
-        }
     }
 }

@@ -54,7 +54,6 @@ final class SampleClusterMaps {
                                 1 + random.nextInt(5), List.of("east", "west").subList(0, random.nextInt(3))),
                         workers * step + random.nextInt(10),
                         random.nextBoolean() ? ClusterMap.NEVER_RECOVERED : 1 + random.nextLong(version),
-                        false,
                         List.of()),
                 known,
                 partitions,

@@ -18,7 +18,7 @@ final class SnapshotTagFormatTest {
     void keysAndFolders() throws IOException {
         KeyMetadata metadata = new KeyMetadata(new RowStamp(Ballot.of(1, 2, 3), 4), 1, KeyState.NEVER, 0, "", 0, 5);
         ListedKey key = new ListedKey(Bytes.utf8("f/a"), metadata, Optional.empty(), Bytes.EMPTY, 0);
-        SampleFile file = new SampleFile(4, "snapshot-etags");
+        SampleFile file = new SampleFile("snapshot-etags");
         file.addResult("key-and-folder", SnapshotTag.of(List.of(key, ListedKey.folder(Bytes.utf8("f/b/")))));
         file.verify();
     }

@@ -26,7 +26,7 @@ final class TokenFormatTest {
 
     @Test
     void tokens() throws IOException {
-        SampleFile file = new SampleFile(1, "tokens");
+        SampleFile file = new SampleFile("tokens");
         file.add(
                 new SampleFormat<>(
                         EntityTags::format,
@@ -37,27 +37,29 @@ final class TokenFormatTest {
         file.verify();
     }
 
-    @Test
-    void fingerprintsOfTheSecondClusterVersion() throws IOException {
-        SampleFile file = new SampleFile(2, "fingerprints");
-        Action increment = new Action.Increment(-1, 60_000, 100, -5);
-        file.addResult("increment-with-min", RequestFingerprint.of(KEY, increment, Precondition.NONE));
-        file.verify();
-    }
-
     /** A retry may reach a node of another release, which must not mistake it for a different request. */
     @Test
     void fingerprints() throws IOException {
-        SampleFile file = new SampleFile(1, "fingerprints");
+        SampleFile file = new SampleFile("fingerprints");
         Map<String, Action> actions = Map.of(
-                "put", new Action.Put(VALUE.bytes(), "text/plain", 60_000, Optional.of(new Action.Saved(7, TIME))),
-                "delete", new Action.Delete(),
-                "increment", new Action.Increment(-1, 60_000, 100, Action.Increment.NO_MIN),
-                "touch", new Action.Touch(60_000),
-                "acquire", new Action.Acquire(ID, "owner", 3, 5_000, 400),
-                "renew", new Action.Renew(ID),
-                "release", new Action.Release(ID),
-                "abandon", new Action.Abandon(ID, 40));
+                "put",
+                new Action.Put(VALUE.bytes(), "text/plain", 60_000, Optional.of(new Action.Saved(7, TIME))),
+                "delete",
+                new Action.Delete(),
+                "increment",
+                new Action.Increment(-1, 60_000, 100, Action.Increment.NO_MIN),
+                "increment-with-min",
+                new Action.Increment(-1, 60_000, 100, -5),
+                "touch",
+                new Action.Touch(60_000),
+                "acquire",
+                new Action.Acquire(ID, "owner", 3, 5_000, 400),
+                "renew",
+                new Action.Renew(ID),
+                "release",
+                new Action.Release(ID),
+                "abandon",
+                new Action.Abandon(ID, 40));
         actions.forEach((name, action) -> file.addResult(name, RequestFingerprint.of(KEY, action, Precondition.NONE)));
         Precondition condition =
                 new Precondition(new Precondition.Match.Tags(List.of(STAMP)), Precondition.Match.ANY, 7);

@@ -12,7 +12,7 @@ final class SessionFormatTest {
 
     @Test
     void sessionTokens() throws IOException {
-        SampleFile file = new SampleFile(1, "session-tokens");
+        SampleFile file = new SampleFile("session-tokens");
         file.add(
                 new SampleFormat<>(
                         CausalSessions::format,

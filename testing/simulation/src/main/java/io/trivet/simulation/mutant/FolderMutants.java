@@ -81,10 +81,6 @@ final class FolderMutants {
                     in("ListWitnesses")
                             .remove("avoidedUntil.put(worker, env.scheduler().nowMillis() + AVOID_MILLIS);")),
             Mutant.of(
-                    "D8: an unchecked folder enters the cache",
-                    Scenario.LOAD_BEFORE_FINALIZATION,
-                    in("FolderCache").remove("!StoredKeys.areChecked(leaders) ||")),
-            Mutant.of(
                     "a list asks one leader for keys outside a group",
                     in("ClusterKeyListing")
                             .replace(

@@ -202,10 +202,10 @@ final class DamageScenarios {
         return expect(Optional.of("new"), ScriptedWorker.valueOf(read), "the read");
     }
 
-    /** A read finds one lost row. No later unchecked list may lack the other one, even if A is elected again. */
+    /** A read finds one lost row. No later list may lack the other one, even if A is elected again. */
     static Optional<String> listAfterDamage(boolean resigns) {
         ScriptedCluster cluster = new ScriptedCluster(RARE_MAINTENANCE);
-        cluster.worker(A).setFinalized(false);
+        cluster.worker(A).letWitnessesAgree();
         cluster.lead(A);
         List.of(KEY, "next").forEach(key -> cluster.worker(A).put(key, "new"));
         cluster.run(2 * REPAIR_MILLIS);

@@ -84,7 +84,7 @@ final class FolderScenarios {
 
     /** A list starts under the new ballot, before A learns of B. Its query outlasts the next verification. */
     Optional<String> listDuringRenewal() {
-        leader.setFinalized(false);
+        leader.letWitnessesAgree();
         writeUnnoticedByA();
         cluster.hold(message -> message.isResponse(ReplicaResponse.Promised.class));
         leader.leader().leadership().reconfigure(cluster.config().withNextEpoch());
@@ -129,15 +129,6 @@ final class FolderScenarios {
         return expectList(values);
     }
 
-    /** A has lost a key. It lists without a witness until the finalization. */
-    Optional<String> loadBeforeFinalization() {
-        leader.setFinalized(false);
-        lose(first);
-        cache();
-        leader.setFinalized(true);
-        return expectList(List.of("old"));
-    }
-
     /** B has missed a deletion, so its page is full before the key that A has lost. */
     Optional<String> shortPageOfWitness() {
         leader.put(second, "lost");
@@ -163,9 +154,9 @@ final class FolderScenarios {
         return expect(false, List.of().equals(list.result()), "the list lacks the lost key");
     }
 
-    /** A learns that it is removed before the others do, and drops its rows. No witness checks its list. */
+    /** A learns that it is removed before the others do, and drops its rows.  */
     Optional<String> removedLeader() {
-        leader.setFinalized(false);
+        leader.letWitnessesAgree();
         cluster.change(cluster.config().beginChange(WorkerSet.of(B, C, D)), A, A, B, C, D);
         cluster.change(cluster.config().completeChange(), B, A);
         Future<LanePage> page = listing.list(ScriptedWorker.allKeys(LaneQuery.NO_SNAPSHOT));

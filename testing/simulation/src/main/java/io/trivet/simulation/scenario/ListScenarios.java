@@ -31,8 +31,8 @@ final class ListScenarios {
     /** B and C have stored a write. A's database gets it only after the query, but before A sees the result. */
     static Optional<String> lateOwnRow() {
         ScriptedCluster cluster = withValue("old");
-        // A witness would hide the bug here, although it does not in general: it may have missed the write too.
-        cluster.worker(A).setFinalized(false);
+
+        cluster.worker(A).letWitnessesAgree();
         cluster.dropOwn(ReplicaRequest.Accept.class::isInstance);
         cluster.worker(A).put(KEY, "chosen");
         cluster.run(10);
@@ -46,7 +46,7 @@ final class ListScenarios {
     /** A write starts after the list. It reaches only A's database, and does so before the query. */
     static Optional<String> earlyOwnRow() {
         ScriptedCluster cluster = withValue("chosen");
-        cluster.worker(A).setFinalized(false);
+        cluster.worker(A).letWitnessesAgree();
         cluster.drop(message -> message.isRequest(ReplicaRequest.Accept.class));
         return check(cluster, cluster.worker(A).list(() -> cluster.worker(A).put(KEY, "unchosen"), () -> {}));
     }
@@ -67,7 +67,7 @@ final class ListScenarios {
     /** A write starts after the marks. It is chosen after the query, while the list reads its key. */
     static Optional<String> writeDuringSnapshotRead() {
         ScriptedCluster cluster = withValue("chosen");
-        cluster.worker(A).setFinalized(false);
+        cluster.worker(A).letWitnessesAgree();
         LaneKeyListing listing = marked(cluster);
         cluster.hold(message -> message.isResponse(ReplicaResponse.Confirmed.class));
         cluster.worker(A).put(KEY, "later");

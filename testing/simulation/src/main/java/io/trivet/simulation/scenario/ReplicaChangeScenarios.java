@@ -186,7 +186,7 @@ final class ReplicaChangeScenarios {
      */
     static Optional<String> wipedLeader() {
         ScriptedCluster cluster = syncedChange();
-        cluster.worker(D).setFinalized(false);
+        cluster.worker(D).letWitnessesAgree();
         cluster.lead(D);
         cluster.hold(message -> message.isRequest(ReplicaRequest.ListKeys.class));
         cluster.change(cluster.config().withNextEpoch(), D, A, B, C, D);

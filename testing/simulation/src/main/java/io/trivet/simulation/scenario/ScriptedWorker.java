@@ -59,7 +59,7 @@ final class ScriptedWorker {
     private DiskLevel disks = DiskLevel.OK;
     private boolean synced;
     private boolean knownAsDown;
-    private boolean isFinalized = true;
+    private boolean witnessesAgree;
     private long operations;
 
     ScriptedWorker(ScriptedCluster cluster, int number) {
@@ -169,9 +169,9 @@ final class ScriptedWorker {
         knownAsDown = false;
     }
 
-    /** Before the upgrade from release 1.2 is finalized, lists have no witness. */
-    void setFinalized(boolean finalized) {
-        isFinalized = finalized;
+    /** A witness would hide most bugs of a list, but not if it has missed or lost the same rows as this worker. */
+    void letWitnessesAgree() {
+        witnessesAgree = true;
     }
 
     void restart() {
@@ -289,17 +289,16 @@ final class ScriptedWorker {
 
         @Override
         public Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request) {
+            if (witnessesAgree && request instanceof ReplicaRequest.ListSpan list) {
+                return Future.succeededFuture(
+                        new ReplicaResponse.SpanPage(rows.rows().list(List.of(0), list.span(), list.limit(), 0)));
+            }
             return cluster.send(number, worker, request);
         }
 
         @Override
         public LimitRegistry limits() {
             return limits;
-        }
-
-        @Override
-        public boolean hasFourthVersion() {
-            return isFinalized;
         }
 
         @Override

@@ -179,7 +179,6 @@ public final class KeyRequests {
         return new NodeRequest<>(HttpMethod.GET, listUri(prefix, options), Kind.SLOW, KeyRequests::page);
     }
 
-    /** A node of release 1.2 rejects the parameter {@code wait}, so a loop cannot spin on its answers. */
     public static NodeRequest<KeyPage> longPoll(String prefix, ListOptions options, KeyPage known, Duration wait) {
         OptionsCheck.require(options.isSnapshot(), "snapshot", "must be set to wait for a change");
         NodeRequest<KeyPage> request = new NodeRequest<>(

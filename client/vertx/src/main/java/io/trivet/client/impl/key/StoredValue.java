@@ -31,10 +31,10 @@ public record StoredValue(
         OptionalInt conflicts)
         implements KeyValue {
 
-    /** Reads the response to a GET. A node of release 1.2 sends the time only in Last-Modified. */
+    /** Reads the response to a GET.  */
     static KeyValue of(String key, NodeResponse response) {
         MultiMap headers = response.headers();
-        String modified = headers.get("trivet-modified-at");
+
         String conflicts = headers.get("trivet-conflicts");
         return new StoredValue(
                 key,
@@ -44,7 +44,7 @@ public record StoredValue(
                 response.etag(),
                 response.version(),
                 ifKnown(headers.contains(NodeResponse.FENCING_NUMBER) ? response.fencingNumber() : 0),
-                modified == null ? headers.get(HttpHeaders.LAST_MODIFIED) : modified,
+                headers.get("trivet-modified-at"),
                 headers.get("trivet-expires-at"),
                 OptionalInt.of(conflicts == null ? 0 : Integer.parseInt(conflicts)));
     }
@@ -90,9 +90,7 @@ public record StoredValue(
 
     @Override
     public Optional<Instant> modifiedAt() {
-        return modifiedText != null && modifiedText.endsWith("Z")
-                ? Optional.of(Instant.parse(modifiedText))
-                : NodeResponse.parseDate(modifiedText);
+        return Optional.ofNullable(modifiedText).map(Instant::parse);
     }
 
     @Override

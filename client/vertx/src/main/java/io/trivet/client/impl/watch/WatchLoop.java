@@ -291,7 +291,7 @@ final class WatchLoop {
                         next -> next.ifPresentOrElse(last -> listAfter(last, listed), listed::complete), listed::fail);
     }
 
-    /** Once a snapshot has an ETag, waiting snapshots replace the stream. The snapshots of release 1.2 have none. */
+    /** Once a snapshot has an ETag, waiting snapshots replace the stream.  */
     private void leaveStreamIfPossible(KeyPage page) {
         if (page.etag().isPresent() && !waitWasRefused) {
             knownSnapshot = page;
@@ -307,7 +307,7 @@ final class WatchLoop {
         if (connection.isStream() && problem.type().equals(Problem.UNEXPECTED)) {
             unreadableStreams++;
         }
-        // A node of release 1.2 refuses to wait, and a token can expire during a wait. A new stream may still work.
+        // A token can expire during a wait. A new stream may still work.
         waitWasRefused = knownSnapshot != null && problem.status() / 100 == 4;
         knownSnapshot = null;
         if (client.isClosed()) {

@@ -109,7 +109,7 @@ final class WriteBatchFixture {
     OperationOutcome claim(Optional<Operation.Action> write) {
         TransactionStep step = new TransactionStep.WriteIntent(
                 9, 200, Optional.empty(), write, new TransactionStep.Query(List.of(), 0));
-        return new IntentApplier(batch, OperationId.NONE, answered -> false, true)
+        return new IntentApplier(batch, OperationId.NONE, answered -> false)
                 .apply(operation(++ids, step, Precondition.NONE), step);
     }
 

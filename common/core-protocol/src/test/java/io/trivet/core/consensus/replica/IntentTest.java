@@ -16,7 +16,6 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.CommitInfo;
 import io.trivet.core.data.Condition;
 import io.trivet.core.data.Decision;
-import io.trivet.core.data.Intent;
 import io.trivet.core.data.IntentAndDecisions;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.RowStamp;
@@ -72,24 +71,11 @@ class IntentTest {
     }
 
     @Test
-    void aCommitHasATimeOnlyAfterTheFinalization() {
+    void aKeyWithAHistoryProposesTheTimeOfTheCommit() {
         send(put("1"));
         leader().cache().updateMetadata(new HistoryRules(1, List.of(HistoryRule.DEFAULT))::installIn);
         cluster.scheduler.advance(1);
-        Observed other = (Observed) claim("other", put("2"));
-        cluster.finalized = false;
-        Observed anchor = (Observed) claim("k", put("2"));
-        assertTrue(other.proposedTime() > CommitInfo.NO_TIME);
-        assertEquals(CommitInfo.NO_TIME, anchor.proposedTime());
-
-        List<Intent.Name> others = List.of(new Intent.Name(Bytes.utf8("other"), other.intent()));
-        CommitInfo info = new CommitInfo(other.proposedTime(), 2);
-        Future<OperationOutcome> commit =
-                send(new Decide(anchor.intent(), Optional.of(Decision.COMMITTED), others, info));
-        assertFalse(commit.isComplete());
-        cluster.finalized = true;
-        cluster.scheduler.advance(PATIENCE_MILLIS);
-        assertEquals(StepReply.Fate.COMMITTING, ((StepReply.Ended) commit.result()).fate());
+        assertTrue(((Observed) claim("k", put("2"))).proposedTime() > CommitInfo.NO_TIME);
     }
 
     private Leader leader() {

@@ -35,7 +35,6 @@ final class ThreeReplicas {
 
     final List<Promise<ReplicaResponse>> pendingResponses = new ArrayList<>();
     boolean othersAreSilent;
-    boolean finalized = true;
 
     void open(int preferredLeader) {
         openWithoutMap();
@@ -71,11 +70,6 @@ final class ThreeReplicas {
             @Override
             public Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request) {
                 return ThreeReplicas.this.send(self, worker, request);
-            }
-
-            @Override
-            public boolean hasFourthVersion() {
-                return finalized;
             }
         };
         return ConsensusFixtures.environment(self, client, scheduler, ConsensusSettings.DEFAULT);
