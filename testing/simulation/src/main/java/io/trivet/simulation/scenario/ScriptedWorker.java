@@ -289,9 +289,8 @@ final class ScriptedWorker {
 
         @Override
         public Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request) {
-            if (witnessesAgree && request instanceof ReplicaRequest.ListSpan list) {
-                return Future.succeededFuture(
-                        new ReplicaResponse.SpanPage(rows.rows().list(List.of(0), list.span(), list.limit(), 0)));
+            if (witnessesAgree && request instanceof ReplicaRequest.ListSpan) {
+                return Future.succeededFuture(new ReplicaResponse.SpanPage(rows.lastPageWithoutValues()));
             }
             return cluster.send(number, worker, request);
         }
