@@ -8,7 +8,7 @@ import io.trivet.memory.MemoryBudget;
 import io.trivet.memory.MemoryBudget.Priority;
 import io.trivet.transport.rpc.RpcMetrics.Count;
 import java.util.BitSet;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -20,7 +20,7 @@ final class ChunkAssembler {
     private final Limit batches;
     private final Scheduler scheduler;
     private final RpcMetrics metrics;
-    private final Map<Id, Assembly> unfinished = new HashMap<>();
+    private final Map<Id, Assembly> unfinished = new LinkedHashMap<>();
 
     private record Id(String from, long batchId, int totalBytes) {}
 
@@ -37,34 +37,42 @@ final class ChunkAssembler {
     /** Returns the batch if this chunk completes it. */
     Optional<byte[]> add(BatchChunk chunk) {
         Id id = new Id(chunk.from(), chunk.batchId(), chunk.totalBytes());
-        if (!unfinished.containsKey(id) && !batches.tryTake(1)) {
-            return Optional.empty();
-        }
-        Assembly assembly = unfinished.computeIfAbsent(id, this::start);
+
+        Assembly assembly = unfinished.containsKey(id) ? unfinished.get(id) : start(id);
         assembly.bytes.ifPresent(whole ->
                 System.arraycopy(chunk.bytes(), 0, whole, chunk.index() * BatchChunk.SIZE, chunk.bytes().length));
         assembly.arrived.set(chunk.index());
         if (assembly.arrived.cardinality() < BatchChunk.count(id.totalBytes)) {
             return Optional.empty();
         }
-        assembly.expiry.cancel();
         remove(id);
         return assembly.bytes;
     }
 
     private Assembly start(Id id) {
+        // The oldest batch has most likely lost a chunk. Refusing the new batch instead would let its later chunks
+        // take each place that becomes free, so that no batch would ever complete.
+        if (!batches.hasRoom(1)) {
+            batches.refuse();
+            remove(unfinished.keySet().iterator().next());
+        }
+        batches.add(1);
         boolean fits = memory.tryReserve(id.totalBytes, Priority.TRANSFER);
         if (!fits) {
             metrics.add(Count.MESSAGES_DROPPED);
         }
-        return new Assembly(
+        Assembly assembly = new Assembly(
                 fits ? Optional.of(new byte[id.totalBytes]) : Optional.empty(),
                 new BitSet(),
                 scheduler.schedule(SendQueue.LARGE_BATCH_TIMEOUT_MILLIS, () -> remove(id)));
+        unfinished.put(id, assembly);
+        return assembly;
     }
 
     private void remove(Id id) {
         batches.release(1);
-        unfinished.remove(id).bytes.ifPresent(whole -> memory.release(whole.length));
+        Assembly removed = unfinished.remove(id);
+        removed.expiry.cancel();
+        removed.bytes.ifPresent(whole -> memory.release(whole.length));
     }
 }
