@@ -106,7 +106,7 @@ final class ExpirySweep {
     /** The sweeps of a lane together work like one busy client. Lists do not wait for expiries, so these get less. */
     private Future<Void> visit(KeySelection due, List<RowSummary> page, int sweeps) {
         ConsensusSettings.Limits limits = leadership.settings().limits();
-        int laneKeys = Math.min(limits.pageSize() / 2, limits.cache().keys());
+        int laneKeys = Math.min(limits.pageSize(), limits.cache().keys());
         int atATime = Math.max(MIN_CONCURRENT_KEYS, laneKeys / sweeps);
         List<RowSummary> expired = new ArrayList<>();
         List<RowSummary> tombstones = new ArrayList<>();

@@ -23,8 +23,9 @@ public final class ScanPacer {
         this.scheduler = scheduler;
         this.scrubCooldown = scrubCooldown;
         this.scrubEndMillis = scheduler.nowMillis();
-        this.syncs = new ScanThrottle(scheduler, limits, () -> operations);
-        this.comparisons = new ScanThrottle(scheduler, limits, () -> operations);
+        this.syncs = new ScanThrottle(scheduler, limits, () -> operations, () -> false);
+        // A purge waits for a comparison. With pauses, it would fall behind the client that deletes the keys.
+        this.comparisons = new ScanThrottle(scheduler, limits, () -> operations, () -> runningSweeps > 0);
     }
 
     /** Scans slow down while the lane serves operations. */

@@ -43,6 +43,7 @@ final class ScanThrottle {
 
     private final Scheduler scheduler;
     private final LongSupplier operations;
+    private final BooleanSupplier isAwaited;
     private final ArrayDeque<Scan> urgent = new ArrayDeque<>();
     private final ArrayDeque<Scan> waiting = new ArrayDeque<>();
     private final StartLoop loop = new StartLoop();
@@ -57,10 +58,14 @@ final class ScanThrottle {
         }
     }
 
-    /** @param operations counts the client operations of the lane */
-    ScanThrottle(Scheduler scheduler, LimitRegistry limits, LongSupplier operations) {
+    /**
+     * @param operations counts the client operations of the lane
+     * @param isAwaited whether other work waits for the scans, so that they must not pause
+     */
+    ScanThrottle(Scheduler scheduler, LimitRegistry limits, LongSupplier operations, BooleanSupplier isAwaited) {
         this.scheduler = scheduler;
         this.operations = operations;
+        this.isAwaited = isAwaited;
         this.running = limits.open(LimitName.BACKGROUND_SCANS, 1);
         this.runningUrgent = limits.open(LimitName.VERIFICATION_SCANS, MAX_URGENT_PAGES);
     }
@@ -132,7 +137,8 @@ final class ScanThrottle {
     }
 
     private void pauseAfter(long elapsedMillis, long servedOperations) {
-        paused = elapsedMillis > 0 && servedOperations > 1 + elapsedMillis / IDLE_MILLIS_PER_OPERATION;
+        boolean isBusy = elapsedMillis > 0 && servedOperations > 1 + elapsedMillis / IDLE_MILLIS_PER_OPERATION;
+        paused = isBusy && !isAwaited.getAsBoolean();
         if (paused) {
             scheduler.schedule(COOLDOWN.millisAfter(elapsedMillis), () -> {
                 paused = false;

@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Test;
 class ScanThrottleTest {
     private final ManualScheduler scheduler = new ManualScheduler();
     private long operations;
-    private final ScanThrottle throttle = new ScanThrottle(scheduler, LimitRegistry.unread(), () -> operations);
+    private boolean isAwaited;
+    private final ScanThrottle throttle =
+            new ScanThrottle(scheduler, LimitRegistry.unread(), () -> operations, () -> isAwaited);
     private final List<Promise<String>> started = new ArrayList<>();
 
     private Future<String> submit() {
@@ -67,6 +69,16 @@ class ScanThrottleTest {
         started.get(1).complete("urgent");
         assertEquals("urgent", urgent.result());
         assertEquals(2, started.size(), "the pause goes on");
+    }
+
+    @Test
+    void scansDoNotPauseWhileOtherWorkWaitsForThem() {
+        isAwaited = true;
+        submit();
+        submit();
+        serveClientsFor(20);
+        started.get(0).complete("rows");
+        assertEquals(2, started.size());
     }
 
     private void serveClientsFor(long millis) {
