@@ -77,7 +77,6 @@ class Proxy(ThreadingHTTPServer):
         self.url = f"http://127.0.0.1:{self.server_port}/store"
         self.faults: Iterator[int | dict[str, Any] | None] = iter([])
         self.headers: dict[str, str] = {}
-        self.is_release_1_2 = False
         self.forgets_watch_ids = False
         self.ends_streams = False
 
@@ -90,7 +89,7 @@ class _Forwarder(BaseHTTPRequestHandler):
         self.close_connection = True
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         path = self.path.split("&since=")[0] if self.server.forgets_watch_ids else self.path
-        if not path.startswith("/store/") or (self.server.is_release_1_2 and "&wait=" in path):
+        if not path.startswith("/store/"):
             return self.refuse({"type": "malformed-parameter", "status": 400})
         self.server.headers = dict(self.headers)
         pools = urllib3.PoolManager(ca_certs=os.environ.get("TRIVET_CACERT"), timeout=30, retries=False)
@@ -113,8 +112,7 @@ class _Forwarder(BaseHTTPRequestHandler):
     def relay(self, answer: urllib3.BaseHTTPResponse) -> None:
         self.send_response_only(answer.status)
         for name, value in [*answer.headers.items(), ("Connection", "close")]:
-            if not (self.server.is_release_1_2 and name.lower() == "etag"):
-                self.send_header(name, value)
+            self.send_header(name, value)
         self.end_headers()
         if not answer.chunked:
             self.wfile.write(answer.data)

@@ -172,16 +172,6 @@ def test_a_view_keeps_its_keys_during_an_outage(db: Trivet, proxied: Trivet, pro
         assert (view.snapshot[key].text, view.error) == ("new", None)
 
 
-def test_a_view_polls_a_node_of_release_1_2(other: Trivet, proxy: Proxy, key: str) -> None:
-    with Trivet(proxy.url, timeout=25) as client, client.view(key) as view:
-        proxy.is_release_1_2 = True
-        other.put(key, "first")
-        await_that(lambda: view.snapshot.etag is None)
-        other.put(key, "second")
-        next(change for change in view.changes() if key in change.snapshot and change.snapshot[key].text == "second")
-        assert view.error is None
-
-
 def test_a_watch_goes_on_after_an_interrupt(other: Trivet, key: str) -> None:
     with other.watch(key) as events:
         with mock.patch.object(events._shared._runtime, "flag") as flag, pytest.raises(KeyboardInterrupt):

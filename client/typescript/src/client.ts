@@ -195,7 +195,6 @@ export class Trivet implements AsyncDisposable {
       kind: "slow",
       query,
       headers: { "if-none-match": known.etag },
-      // A node of release 1.2 rejects every wait, so a loop cannot spin on its answers.
       waitUntil: performance.now() + args.checkRange("waitMs", options.waitMs ?? MAX_WAIT_MS, 100, MAX_WAIT_MS),
       signal: options.signal,
       decode: (reply) => (reply.status === 304 ? known : Snapshot.of(reply, query)),

@@ -12,7 +12,6 @@ import type { Entry } from "./wire.js";
 const WAIT_MS = 5_000;
 /** A snapshot of changing keys holds back their writes, so a view must not ask without a break. */
 const PAUSE_AFTER_CHANGE_MS = 100;
-const PAUSE_WITHOUT_WAIT_MS = 2_000;
 
 export interface Change {
   snapshot: Snapshot;
@@ -90,17 +89,15 @@ export class View implements Disposable {
     const pause = (ms: number) => sleep(ms, undefined, { signal }).catch(() => {});
     for (let failures = 0; !signal.aborted;) {
       const known = this.snapshot;
-      // A node of release 1.2 sends no ETag, and rejects a wait with the status 400. So the view polls that node.
-      const waits = known.etag !== undefined && failures === 0;
-      if (!waits && failures === 0) await pause(PAUSE_WITHOUT_WAIT_MS);
       try {
         const wait = () => db.waitForChange(known, { waitMs: WAIT_MS, signal });
-        await this.#refresh(waits ? wait : () => db.snapshot(prefix, { signal }));
+        // After a failure, a wait would delay the news that the view is current again.
+        await this.#refresh(failures === 0 ? wait : () => db.snapshot(prefix, { signal }));
         failures = 0;
         if (this.snapshot !== known) await pause(PAUSE_AFTER_CHANGE_MS);
       } catch (error) {
         const problem = error instanceof NotDoneError ? error.problem : undefined;
-        if (!signal.aborted && !(waits && problem?.status === 400)) this.error = error as Error;
+        if (!signal.aborted) this.error = error as Error;
         await pause(backoffMs(++failures + 5, problem && isTemporary(problem) ? 2_000 : 30_000));
       }
     }

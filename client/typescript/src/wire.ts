@@ -51,11 +51,11 @@ export class Entry {
   /** Is 1 for a new key, and one more after each change. */
   readonly version: number;
   readonly contentType: string;
-  /** The time of the last write. A node of release 1.2 reports it only in lists and watches. */
+  /** The time of the last write. */
   readonly modifiedAt: Date | undefined;
   readonly expiresAt: Date | undefined;
   readonly value: Uint8Array;
-  /** Grows with each change, even across a deletion. Watches report it from cluster version 4 on. */
+  /** Grows with each change, even across a deletion. */
   readonly fencingNumber: number | undefined;
 
   /** @internal */

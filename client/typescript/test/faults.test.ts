@@ -84,14 +84,12 @@ test("asks for the token and the headers of each call", async (t) => {
   await assert.rejects(connect(t, { urls, token, timeoutMs: 100 }).db.put(key, ""), { name: "NotDoneError" });
 });
 
-test("keeps the keys of a view during an outage, and polls a node of release 1.2", async (t) => {
+test("keeps the keys of a view during an outage", async (t) => {
   const refusals = new EventEmitter();
   const urls = await proxy(t, (exchange, count) => {
-    if (count === 1) return exchange.forward();
-    if (exchange.request.url!.includes("&wait=")) return exchange.refuse(400, "malformed-parameter");
-    if (count === 3) return exchange.refuse(403, "forbidden");
-    if (count === 4) refusals.emit("over");
-    exchange.forward((answer) => answer.pipe(exchange.response));
+    if (count === 2) return exchange.refuse(403, "forbidden");
+    if (count === 3) refusals.emit("over");
+    exchange.forward();
   });
   const { db: writer, key } = connect(t);
   await writer.put(key, "old");
@@ -103,7 +101,7 @@ test("keeps the keys of a view during an outage, and polls a node of release 1.2
     await writer.put(key, value);
     while (view.get(key)?.text() !== value) await changes.next();
   }
-  assert.deepEqual([view.snapshot.etag, view.error], [undefined, undefined]);
+  assert.equal(view.error, undefined);
 });
 
 test("tells 'not done' from 'outcome unknown' by all attempts", async (t) => {

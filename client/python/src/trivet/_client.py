@@ -161,11 +161,9 @@ class Client(Connection, WritesWithTouch[Call[WriteResult], Call[bool], Call[int
         seconds = check_seconds(wait, "wait", _SHORTEST_WAIT)
         if seconds > 30:
             raise ValueError("wait must not exceed 30 seconds.")
-        # A node of release 1.2 rejects every wait, so a loop cannot spin on its answers.
         query, until = known._query, time.monotonic() + seconds
         request = Request("GET", "/v1/kv", query, wait_until=until, shortest_wait=_SHORTEST_WAIT, queued=False)
-        if known.etag:
-            request.headers["If-None-Match"] = known.etag
+        request.headers["If-None-Match"] = known.etag
         return await self._transport.call(
             request, lambda reply: known if reply.status == 304 else _snapshot_of(reply, query)
         )
@@ -267,7 +265,7 @@ class Client(Connection, WritesWithTouch[Call[WriteResult], Call[bool], Call[int
 
 def _snapshot_of(response: Response, query: Json) -> Snapshot:
     snapshot = Snapshot((item["key"], entry_of(item)) for item in response.json()["keys"])
-    snapshot.etag, snapshot._query = response.headers.get("ETag"), query
+    snapshot.etag, snapshot._query = response.headers["ETag"], query
     return snapshot
 
 

@@ -29,7 +29,7 @@ class Entry:
     version: int
     content_type: str | None
     expires_at: datetime | None
-    # Nodes of release 1.2 omit these fields in some responses, so comparisons ignore them.
+    # The ETag and the version already tell states apart, so comparisons ignore these fields.
     modified_at: datetime | None = field(default=None, compare=False)
     fencing_number: int | None = field(default=None, compare=False)
 
@@ -42,9 +42,9 @@ class Entry:
 
 
 class Snapshot(dict[str, Entry]):
-    """The entries of one moment, by key. The `etag` is None if a node of release 1.2 has answered."""
+    """The entries of one moment, by key."""
 
-    etag: str | None
+    etag: str
     _query: Json
 
 

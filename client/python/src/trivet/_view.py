@@ -16,7 +16,6 @@ if TYPE_CHECKING:
 _WAIT = 5
 # A snapshot of changing keys holds back their writes, so a view must not ask without a break.
 _PAUSE_AFTER_CHANGE = 0.1
-_PAUSE_WITHOUT_WAIT = 2
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,16 +75,13 @@ class AsyncView(Follower):
         failures = 0
         while not self.closed:
             known = self.snapshot
-            # A node of release 1.2 sends no ETag, and rejects a wait with the status 400. So the view polls that node.
-            waits = known.etag is not None and not failures
-            if not waits and not failures:
-                await self._pause(_PAUSE_WITHOUT_WAIT)
             try:
-                await self._refresh(waits)
+                # After a failure, a wait would delay the news that the view is current again.
+                await self._refresh(waits=not failures)
                 failures = 0
                 await self._pause(0 if self.snapshot is known else _PAUSE_AFTER_CHANGE)
             except NotDoneError as error:
-                if not self.closed and not (waits and error.status == 400):
+                if not self.closed:
                     log.warning("The view of %r keeps its old state after a failure: %s", self.prefix, error)
                     self.error = error
                 failures += 1
