@@ -2,10 +2,9 @@
 
 from typing import TYPE_CHECKING
 
-from ._batch import AsyncBatch
+from ._batch import AsyncBatch, BatchError
 from ._blocking import Batch, Lease, Transaction, Trivet, View, Watch
 from ._errors import (
-    BatchError,
     ConditionFailedError,
     DiskFullError,
     LimitExceededError,

@@ -4,7 +4,7 @@ from itertools import islice
 from typing import Any, TypeVar, cast
 
 from ._certainty import Certainty
-from ._errors import BatchError, NotDoneError, OutcomeUnknownError, TrivetError, is_temporary, problem_of
+from ._errors import NotDoneError, OutcomeUnknownError, TrivetError, is_temporary, problem_of
 from ._operations import Operation, WritesWithTouch
 from ._results import Results
 from ._runtime import Response
@@ -15,6 +15,14 @@ Builder = TypeVar("Builder")
 
 _ROUND_OPERATIONS = 250
 _ROUND_BYTES = 1 << 20
+
+
+class BatchError(TrivetError):
+    """Some operations of a batch have failed. `results` has the result or the error of each operation."""
+
+    results: Results
+    errors: dict[str, TrivetError]
+    """The first error of each key that has one."""
 
 
 class BatchBuilder(WritesWithTouch[Builder, Builder, Builder]):

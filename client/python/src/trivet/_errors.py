@@ -1,7 +1,4 @@
-from typing import TYPE_CHECKING, Any
-
-if TYPE_CHECKING:
-    from ._results import Results
+from typing import Any
 
 _URN = "urn:trivet:problem:"
 
@@ -49,14 +46,6 @@ class OutcomeUnknownError(TrivetError):
 
 class LockLostError(TrivetError):
     """The lease was lost before its `with` block ended, so the block's work may have overlapped with another holder."""
-
-
-class BatchError(TrivetError):
-    """Some operations of a batch have failed. `results` has the result or the error of each operation."""
-
-    results: "Results"
-    errors: dict[str, TrivetError]
-    """The first error of each key that has one."""
 
 
 _CLASSES = {

@@ -1,16 +1,13 @@
 from collections.abc import AsyncIterator
 from dataclasses import dataclass
 from datetime import datetime, timezone
-from typing import TYPE_CHECKING
 
 from ._errors import NotDoneError, is_temporary
 from ._follower import Follower
+from ._reader import Reader
 from ._runtime import log
 from ._transport import backoff_seconds
 from ._values import Entry, Snapshot
-
-if TYPE_CHECKING:
-    from ._client import Client
 
 # Only the end of a wait shows that a node is paused, or that nothing has changed.
 _WAIT = 5
@@ -36,9 +33,9 @@ class AsyncView(Follower):
     snapshot: Snapshot
     current_at: datetime
 
-    def __init__(self, client: "Client", prefix: str) -> None:
-        super().__init__(client._transport, prefix)
-        self._client = client
+    def __init__(self, reader: Reader, prefix: str) -> None:
+        super().__init__(reader._transport, prefix)
+        self._reader = reader
 
     def get(self, key: str) -> Entry | None:
         """Returns the local state of a key, without a request. The key includes the prefix."""
@@ -65,9 +62,9 @@ class AsyncView(Follower):
         # A node promises only that its answer is newer than the request.
         asked_at = datetime.now(timezone.utc)
         if waits:
-            self.snapshot = await self._client.wait_for_change(self.snapshot, wait=_WAIT)
+            self.snapshot = await self._reader.wait_for_change(self.snapshot, wait=_WAIT)
         else:
-            self.snapshot = await self._client.snapshot(self.prefix)
+            self.snapshot = await self._reader.snapshot(self.prefix)
         self.current_at, self.error = asked_at, None
         self._notify()
 

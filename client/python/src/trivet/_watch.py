@@ -4,16 +4,14 @@ import time
 from collections import deque
 from contextlib import closing
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Literal
+from typing import Literal
 
 from ._errors import NotDoneError, closed_error, is_temporary
 from ._follower import Follower
+from ._reader import Reader
 from ._runtime import NetworkError, Response, Stream, log
 from ._transport import Request, backoff_seconds
 from ._values import Duration, Entry, check_seconds, entry_of
-
-if TYPE_CHECKING:
-    from ._client import Client
 
 EventType = Literal["put", "delete", "expire", "ready", "interrupted", "reset"]
 
@@ -41,9 +39,9 @@ class Event:
 class AsyncWatch(Follower):
     """An iterator of events, which resumes at another node until you close it or leave its block."""
 
-    def __init__(self, client: "Client", prefix: str, existing: bool, since: str | None) -> None:
-        super().__init__(client._transport, prefix)
-        self._client = client
+    def __init__(self, reader: Reader, prefix: str, existing: bool, since: str | None) -> None:
+        super().__init__(reader._transport, prefix)
+        self._reader = reader
         self._lists_after_gap = existing or since is not None
         self._last_id = since
         self._events: deque[Event] = deque()
@@ -134,7 +132,7 @@ class AsyncWatch(Follower):
                 await self._emit("ready")
             case "put" if self._is_ready or self._last_id:
                 # A large value is missing. If its key is gone by now, a later event says so.
-                if entry := entry_of(data) if "value" in data else await self._client.get(data["key"]):
+                if entry := entry_of(data) if "value" in data else await self._reader.get(data["key"]):
                     await self._emit("put", entry.key, entry)
             case "delete" | "expire" as name if self._is_ready or self._last_id:
                 await self._emit(name, data["key"])
@@ -146,7 +144,7 @@ class AsyncWatch(Follower):
 
     async def _list_all(self) -> None:
         self._last_id = None
-        entries = self._client.list(self.prefix)
+        entries = self._reader.list(self.prefix)
         # The caller forgets its keys at the reset, so that waits until lists work.
         entry = await anext(entries, None)
         await self._emit("reset")
