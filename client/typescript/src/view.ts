@@ -1,10 +1,10 @@
 import { EventEmitter, once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { CallOptions } from "./arguments.js";
-import type { Trivet } from "./client.js";
 import { backoffMs } from "./cluster.js";
 import { isTemporary, NotDoneError } from "./errors.js";
 import { abortWith } from "./node.js";
+import type { Reader } from "./reader.js";
 import type { Snapshot } from "./snapshot.js";
 import type { Entry } from "./wire.js";
 
@@ -64,7 +64,7 @@ export class View implements Disposable {
   }
 
   /** @internal */
-  async start(db: Trivet, prefix: string, options: CallOptions): Promise<View> {
+  async start(db: Reader, prefix: string, options: CallOptions): Promise<View> {
     try {
       await this.#refresh(() => db.snapshot(prefix, options));
     } catch (error) {
@@ -84,7 +84,7 @@ export class View implements Disposable {
     this.#updates.emit("update");
   }
 
-  async #follow(db: Trivet, prefix: string): Promise<void> {
+  async #follow(db: Reader, prefix: string): Promise<void> {
     const { signal } = this.#closed;
     const pause = (ms: number) => sleep(ms, undefined, { signal }).catch(() => {});
     for (let failures = 0; !signal.aborted;) {

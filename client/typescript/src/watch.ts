@@ -1,10 +1,10 @@
 import type { IncomingMessage } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type CallOptions, check } from "./arguments.js";
-import type { Trivet } from "./client.js";
 import { backoffMs, type Cluster } from "./cluster.js";
 import { isTemporary, localProblem, notDone, NotDoneError } from "./errors.js";
 import { abortWith, isEventStream, onAbort, type RemoteNode } from "./node.js";
+import type { Reader } from "./reader.js";
 import { decodeJson, Entry, type Item } from "./wire.js";
 
 export interface WatchOptions extends CallOptions {
@@ -42,7 +42,7 @@ export class Watch implements AsyncIterableIterator<WatchEvent>, Disposable {
   #first: IteratorResult<WatchEvent, void> | undefined;
 
   /** @internal */
-  constructor(db: Trivet, cluster: Cluster, prefix: string, options: WatchOptions) {
+  constructor(db: Reader, cluster: Cluster, prefix: string, options: WatchOptions) {
     this.#signal = options.signal;
     this.#ended = abortWith(options.signal ? [options.signal, cluster.closed] : [cluster.closed]);
     this.#events = follow(db, cluster, prefix, { ...options, signal: this.#ended.signal });
@@ -89,7 +89,7 @@ export class Watch implements AsyncIterableIterator<WatchEvent>, Disposable {
 }
 
 /** An event id counts only after the caller has taken everything before it. So a new stream can always resume there. */
-async function* follow(db: Trivet, cluster: Cluster, prefix: string, options: WatchOptions) {
+async function* follow(db: Reader, cluster: Cluster, prefix: string, options: WatchOptions) {
   const { signal, existing } = options;
   let position = options.since || undefined;
   let listsAfterGap = existing || position !== undefined;
@@ -135,7 +135,7 @@ async function* follow(db: Trivet, cluster: Cluster, prefix: string, options: Wa
   }
 }
 
-async function* listAll(db: Trivet, prefix: string, signal?: AbortSignal): AsyncGenerator<Happening> {
+async function* listAll(db: Reader, prefix: string, signal?: AbortSignal): AsyncGenerator<Happening> {
   const entries = db.list(prefix, { signal });
   // The caller forgets its keys at the reset, so that waits until lists work.
   let next = await entries.next();
@@ -143,7 +143,7 @@ async function* listAll(db: Trivet, prefix: string, signal?: AbortSignal): Async
   for (; !next.done; next = await entries.next()) yield { type: "put", key: next.value.key, entry: next.value };
 }
 
-async function toChange(db: Trivet, type: unknown, item: Item, signal?: AbortSignal): Promise<Happening | undefined> {
+async function toChange(db: Reader, type: unknown, item: Item, signal?: AbortSignal): Promise<Happening | undefined> {
   const { key } = item;
   if (type === "delete" || type === "expire") return { type, key };
   if (type !== "put") return undefined;

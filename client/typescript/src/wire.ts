@@ -1,5 +1,6 @@
-import { checkKey } from "./arguments.js";
+import { check, checkKey } from "./arguments.js";
 import type { Problem } from "./errors.js";
+import type { Reply } from "./node.js";
 
 /** A key in a list, an event, or the results of a batch or a transaction. */
 export interface Item {
@@ -80,6 +81,24 @@ export class Entry {
   json<T = unknown>(): T {
     return JSON.parse(this.text());
   }
+}
+
+export function versionOf({ message: { headers } }: Reply) {
+  const version = Number(headers["trivet-version"]);
+  check(headers.etag !== undefined && version > 0, "A key must have an ETag and a version.");
+  return { etag: headers.etag, version };
+}
+
+export function toEntry(key: string, reply: Reply): Entry {
+  const { headers } = reply.message;
+  const item = {
+    key,
+    type: headers["content-type"] ?? "",
+    fencing_number: Number(headers["trivet-fencing-number"]),
+    modified_at: headers["trivet-modified-at"]?.toString(),
+    expires_at: headers["trivet-expires-at"]?.toString(),
+  };
+  return new Entry({ ...item, ...versionOf(reply) }, reply.body);
 }
 
 function decodeValue(value: NonNullable<Item["value"]>): Buffer {
