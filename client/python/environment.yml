@@ -13,3 +13,6 @@ dependencies:
   - pytest=9
   - mypy=1.20
   - ruff=0.16
+  - pyright=1.1
+  # Pyright and the tests of the TypeScript client run on Node.
+  - nodejs=20
