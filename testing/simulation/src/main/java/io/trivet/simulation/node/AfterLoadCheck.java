@@ -70,8 +70,8 @@ final class AfterLoadCheck {
     private void checkCachesEmptyThemselves() {
         if (!cluster.profile().hasRealLimits()) {
             int keys = cluster.profile().settings().limits().cache().keys() + 1;
-            // A scrub or a repair may load a value again.
-            for (int round = 0; round == 0 || round < MAX_READ_ROUNDS && rest.hasCachedValues(); round++) {
+            // A scrub, a repair or a purge may load a key again.
+            for (int round = 0; round == 0 || round < MAX_READ_ROUNDS && !rest.areCachesEmpty(keys); round++) {
                 service.readAbsentKeys(keys);
             }
             rest.checkCachesAreEmpty(keys);

@@ -53,10 +53,16 @@ record RestCheck(NodeCluster cluster) {
         awaitEach(LimitName.CACHED_VALUES::equals, limit -> limit.used() < METADATA_BYTES, "leak: %s stays at %d");
     }
 
-    boolean hasCachedValues() {
+    boolean areCachesEmpty(int maxKeys) {
+        return maxUse(LimitName.CACHED_KEYS) <= maxKeys && maxUse(LimitName.CACHED_VALUES) < METADATA_BYTES;
+    }
+
+    private long maxUse(LimitName name) {
         return cluster.nodes().stream()
-                .flatMap(node -> node.process().node().limits().named(LimitName.CACHED_VALUES))
-                .anyMatch(limit -> limit.used() >= METADATA_BYTES);
+                .flatMap(node -> node.process().node().limits().named(name))
+                .mapToLong(Limit::used)
+                .max()
+                .orElse(0);
     }
 
     private void checkFormerOwnersAreGone(SimNode node) {

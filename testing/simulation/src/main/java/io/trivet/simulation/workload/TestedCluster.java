@@ -105,7 +105,8 @@ public abstract class TestedCluster {
     public Optional<String> checkKeysReadable() {
         FinalReads reads = new FinalReads(this);
         reads.start();
-        runUntil(time.now() + 10_000, reads::areDone);
+        // Lost requests keep their places in a small limit until they time out, which takes 15 s.
+        runUntil(time.now() + 25_000, reads::areDone);
         return invariants.violation().or(reads::violation);
     }
 
