@@ -176,7 +176,7 @@ final class ExpirySweep {
             return Future.succeededFuture();
         }
         if (comparison.isEmpty()) {
-            comparison = Optional.of(antiEntropy.run());
+            comparison = Optional.of(pacer.compareForPurges(antiEntropy));
         }
         return comparison
                 .get()

@@ -16,6 +16,7 @@ public final class ScanPacer {
     private final ScanThrottle comparisons;
     private long operations;
     private int runningSweeps;
+    private int awaitedComparisons;
     private long scrubEndMillis;
     private long scrubPauseMillis;
 
@@ -24,8 +25,8 @@ public final class ScanPacer {
         this.scrubCooldown = scrubCooldown;
         this.scrubEndMillis = scheduler.nowMillis();
         this.syncs = new ScanThrottle(scheduler, limits, () -> operations, () -> false);
-        // A purge waits for a comparison. With pauses, it would fall behind the client that deletes the keys.
-        this.comparisons = new ScanThrottle(scheduler, limits, () -> operations, () -> runningSweeps > 0);
+
+        this.comparisons = new ScanThrottle(scheduler, limits, () -> operations, () -> awaitedComparisons > 0);
     }
 
     /** Scans slow down while the lane serves operations. */
@@ -41,6 +42,12 @@ public final class ScanPacer {
     /** Runs one page of a sweep, and tells it how many sweeps share the lane, including itself. */
     Future<Void> sweep(IntFunction<Future<Void>> page) {
         return Future.succeededFuture(++runningSweeps).compose(page::apply).andThen(done -> runningSweeps--);
+    }
+
+    /** Compares without pauses, because the purges would otherwise fall behind the client that deletes the keys. */
+    Future<Boolean> compareForPurges(AntiEntropy antiEntropy) {
+        awaitedComparisons++;
+        return antiEntropy.run().andThen(done -> awaitedComparisons--);
     }
 
     /** The partitions that are due have a shorter pause, so they also go before all others. */

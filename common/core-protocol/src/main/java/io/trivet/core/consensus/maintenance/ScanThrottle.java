@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 /**
  * Runs the background scans of a lane's leaders one page at a time, and lets them yield to clients.
  *
- * <p>While the lane serves clients, a pause follows each page. The pause is proportional to the page's duration. On a
- * saturated cluster, each page takes longer, so the scans slow down further. They never stop.
+ * <p>While the lane serves clients, a pause follows each page, unless a purge waits for the scans. The pause is
+ * proportional to the page's duration, so the scans slow down further on a saturated cluster. They never stop.
  *
  * <p>Verification is urgent, because key listings and replica changes wait for it. Its pages skip the pauses, and do
  * not wait for other scans, whose replica may be frozen.
