@@ -115,8 +115,12 @@ public sealed interface RpcRequest<R extends RpcResponse> {
         @Override
         public long heapBytes() {
             Operation operation = request.operation();
+            // Each condition has its own copy of the key.
+            int conditions = operation.action() instanceof TransactionStep step
+                    ? step.query().conditions().size()
+                    : 0;
             return OVERHEAD_BYTES
-                    + operation.key().length()
+                    + (1L + conditions) * operation.key().length()
                     + operation.action().valueBytes();
         }
 

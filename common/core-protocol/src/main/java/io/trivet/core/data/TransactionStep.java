@@ -6,6 +6,10 @@ import java.util.Optional;
 /** A transaction's request to the leader of one key. Every step can be repeated. */
 public sealed interface TransactionStep extends Operation.Action {
 
+    default Query query() {
+        return Query.NOTHING;
+    }
+
     /** Whether this step brings the transaction's id to the anchor. All other steps accept any id. */
     default boolean checksId() {
         return this instanceof WriteIntent claim && claim.anchor.isEmpty() && claim.write.isPresent();
