@@ -38,7 +38,7 @@ public interface KeyValue {
     /** Returns 1 for a new key, and one more with each change. The version starts again after a deletion. */
     long version();
 
-    /** Returns the last change's {@link WriteResult#fencingNumber()}.  */
+    /** Returns the last change's {@link WriteResult#fencingNumber()}. */
     OptionalLong fencingNumber();
 
     /** Returns the time of the last write, to the millisecond. */

@@ -48,7 +48,7 @@ record ConsulEntry(
         return 4 * fencingNumber;
     }
 
-    /** Returns a key's index as responses show it.  */
+    /** Returns a key's index as responses show it. */
     private static long raise(long index) {
         return index > PENDING && index < FIRST_RAISED ? index + RAISE : index;
     }

@@ -96,7 +96,6 @@ public final class ActivityRecorder {
         sum.write(out);
         out.writeMap(steps, ByteWriter::writeVarint, (to, counts) -> counts.write(to));
         out.writeMap(gauges(), ByteWriter::writeString, ByteWriter::writeVarint);
-
         out.writeMap(shares.watchers().byUser(), ByteWriter::writeString, ByteWriter::writeVarint);
         out.writeMap(mainHolders(), ByteWriter::writeString, ByteWriter::writeString);
         return Bytes.of(out.toByteArray());

@@ -35,7 +35,6 @@ class FormatTableTest {
     @Test
     void writesTheCodeAndThenTheComponents() {
         assertEquals("070502", encode(shapes, new Box(5, 2)));
-
         assertEquals(new Box(5, 2), decode(shapes, "070502"));
     }
 

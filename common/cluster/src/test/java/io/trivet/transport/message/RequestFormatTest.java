@@ -196,11 +196,9 @@ final class RequestFormatTest {
     }
 
     private void addHistories() {
-
         addWithAuthor("get-with-history", Action.Get.WITH_HISTORY);
         addWithAuthor("revert", new Action.Revert(40, 30));
         addWithAuthor("erase", new Action.Erase());
-
         Step install =
                 new Step.InstallHistoryRules(new HistoryRules(7, List.of(new HistoryRule(KEY, 10, 900, TIME, 800))));
         add("backup.install-history-rules", new RpcRequest.Backup(new BackupRequest(5, ID, 0, 0, 0, install)));

@@ -68,7 +68,6 @@ final class ListingCluster implements ListingTransport, WorkerClient {
     int hits;
 
     Predicate<Message> isLost = message -> false;
-
     List<QuotaStatus> quotas = List.of();
 
     /** Decides for each query of a quota's count whether the worker loses its database. */

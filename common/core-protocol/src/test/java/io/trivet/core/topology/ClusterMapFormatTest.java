@@ -25,7 +25,6 @@ final class ClusterMapFormatTest {
                 published(map -> ClusterMapCodec.encodeUpdate(ClusterMapDiff.between(FIRST_MAP, map))),
                 "published.diff",
                 NEXT_MAP);
-
         file.verify(ClusterMap.class);
     }
 

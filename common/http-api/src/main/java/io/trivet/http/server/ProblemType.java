@@ -39,6 +39,7 @@ public enum ProblemType {
     VERSION_CONFLICT(409, "Version conflict"),
     COMMAND_REFUSED(409, "Command refused"),
     COMMAND_OUTDATED(409, "Command outdated"),
+    /** For a feature that needs a higher cluster version. This release has none, but the API promises the type. */
     UPGRADE_NOT_FINALIZED(409, "Upgrade not finalized"),
     NOT_CONFIRMED(409, "Confirmation required"),
     PRECONDITION_FAILED(412, "Precondition failed"),

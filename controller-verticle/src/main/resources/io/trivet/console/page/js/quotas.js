@@ -10,7 +10,7 @@ const POLL_MILLIS = 5000;
 const TIMEOUT_MILLIS = 10000;
 const KINDS = { ok: "ok", "nearly-full": "warn", full: "error", counting: "" };
 
-/** The fullest quota comes first. After a failure, the last figures stay.  */
+/** The fullest quota comes first. After a failure, the last figures stay. */
 export async function pollQuotas(store) {
   if (!document.hidden) {
     await json("/v1/quotas", { signal: AbortSignal.timeout(TIMEOUT_MILLIS) })

@@ -154,7 +154,7 @@ final class FolderScenarios {
         return expect(false, List.of().equals(list.result()), "the list lacks the lost key");
     }
 
-    /** A learns that it is removed before the others do, and drops its rows.  */
+    /** A learns that it is removed before the others do, and drops its rows. */
     Optional<String> removedLeader() {
         leader.letWitnessesAgree();
         cluster.change(cluster.config().beginChange(WorkerSet.of(B, C, D)), A, A, B, C, D);

@@ -85,7 +85,6 @@ public enum Scenario {
     INTENT_IN_CACHED_FOLDER(() -> new FolderScenarios().intentInCachedFolder()),
     LIST_OF_LOST_INTENT(() -> new FolderScenarios().lostIntent()),
     LIST_BY_DAMAGED_LEADER(() -> new FolderScenarios().damagedLeader()),
-
     SHORT_PAGE_OF_WITNESS(() -> new FolderScenarios().shortPageOfWitness()),
     LIST_WITH_REMOVED_WITNESS(() -> new FolderScenarios().removedWitness()),
     LIST_BY_REMOVED_LEADER(() -> new FolderScenarios().removedLeader()),

@@ -25,7 +25,7 @@ spec:
           valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
         - {name: TRIVET_CLUSTER_NAME, value: <name>}
         - {name: TRIVET_SEED_NODES, value: "<name>-nodes:5701"}
-        # Not the default, because running nodes and network policies of earlier releases expect this port.
+        # The network policy names this port too.
         - {name: TRIVET_BUS_PORT, value: "5702"}
         - {name: TRIVET_CLUSTER_CERTS, value: /secrets/certs/node}
         # Keeps clusters apart even if they share an authority.

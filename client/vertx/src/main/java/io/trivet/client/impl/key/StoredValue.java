@@ -31,10 +31,9 @@ public record StoredValue(
         OptionalInt conflicts)
         implements KeyValue {
 
-    /** Reads the response to a GET.  */
+    /** Reads the response to a GET. */
     static KeyValue of(String key, NodeResponse response) {
         MultiMap headers = response.headers();
-
         String conflicts = headers.get("trivet-conflicts");
         return new StoredValue(
                 key,

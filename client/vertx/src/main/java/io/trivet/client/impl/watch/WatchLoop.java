@@ -291,7 +291,7 @@ final class WatchLoop {
                         next -> next.ifPresentOrElse(last -> listAfter(last, listed), listed::complete), listed::fail);
     }
 
-    /** Once a snapshot has an ETag, waiting snapshots replace the stream.  */
+    /** Once a snapshot has an ETag, waiting snapshots replace the stream. */
     private void leaveStreamIfPossible(KeyPage page) {
         if (page.etag().isPresent() && !waitWasRefused) {
             knownSnapshot = page;
