@@ -1,6 +1,7 @@
 package io.trivet.controller;
 
 import io.trivet.controller.role.SeparateController;
+import io.trivet.core.upgrade.Release;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.ProcessExit;
 import io.trivet.node.ClusterNode;
@@ -25,7 +26,7 @@ final class ControllerServer implements NodeServer {
         ServerSettings common = settings.server();
         this.connection = new ClusterConnection(vertx, common.name(), common.cluster());
         this.membership = new ClusterMembership(
-                common.name(), VertxScheduler.forCurrentEventLoop(vertx), connection, processExit);
+                common.name(), Release.OWN, VertxScheduler.forCurrentEventLoop(vertx), connection, processExit);
         this.role = new SeparateController(common.ofNode(ClusterNode.NO_LANES), membership);
         this.server = new GatewayServer(vertx, common, connection, role.node(), role::leave);
         this.controller = new ControllerWithConsole(vertx, settings, server);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.auth.SampleUsers;
 import io.trivet.auth.User;
 import io.trivet.auth.UserRole;
+import io.trivet.core.upgrade.Release;
 import io.trivet.http.server.ApiRouter;
 import io.trivet.http.server.Route;
 import io.trivet.membership.ClusterMembership;
@@ -78,7 +79,8 @@ final class ConsolePermissionsIT {
         ServerSettings settings = ServerSettings.read(Configuration.read(json, Map.of(), ServerSettings.groupsWith()));
         NodeLoop scheduler = VertxScheduler.forCurrentEventLoop(vertx);
         ClusterConnection connection = new ClusterConnection(vertx, "c1", settings.cluster());
-        ClusterMembership membership = new ClusterMembership("c1", scheduler, connection, ProcessExit::halt);
+        ClusterMembership membership =
+                new ClusterMembership("c1", Release.OWN, scheduler, connection, ProcessExit::halt);
         ClusterNode node = new ClusterNode(settings.ofNode(ClusterNode.NO_LANES), membership, new NoLineages());
         server = new GatewayServer(vertx, settings, connection, node, Future::succeededFuture);
         apiRoutes = server.mainLoop().routes().all();

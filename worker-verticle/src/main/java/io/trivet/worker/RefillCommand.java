@@ -1,5 +1,6 @@
 package io.trivet.worker;
 
+import io.trivet.core.upgrade.Release;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.ProcessExit;
 import io.trivet.postgres.OwnPostgres;
@@ -216,7 +217,7 @@ public final class RefillCommand implements Callable<Integer> {
     private Future<Void> observeCluster() {
         String name = settings.server().name();
         connection = new ClusterConnection(loop.owner(), name, settings.server().cluster());
-        membership = new ClusterMembership(name, scheduler, connection, ProcessExit::halt);
+        membership = new ClusterMembership(name, Release.OWN, scheduler, connection, ProcessExit::halt);
         membership.openEndpoint(
                 () -> MessageBatch.SenderState.NONE, (from, request) -> Future.failedFuture("this is not a node"));
         // The saved map makes the membership ignore the workers of any other cluster.

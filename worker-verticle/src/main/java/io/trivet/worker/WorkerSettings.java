@@ -2,6 +2,7 @@ package io.trivet.worker;
 
 import io.trivet.core.backup.BackupRequestHandler;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.link.LinkSettings;
 import io.trivet.core.watch.WatchFeed;
 import io.trivet.postgres.OwnPostgres;
 import io.trivet.server.ServerSettings;
@@ -161,6 +162,7 @@ public record WorkerSettings(
                         configuration.get(STALL_LIMIT).toMillis(),
                         RECONNECT_MILLIS,
                         BackupRequestHandler.DEFAULT_OUTDATED_BYTES,
+                        LinkSettings.DEFAULTS,
                         consensus(configuration, memory)),
                 new WatchFeed.Limits(
                         configuration.get(WATCH_HISTORY_KEYS),

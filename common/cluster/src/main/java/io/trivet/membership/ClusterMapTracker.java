@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class ClusterMapTracker {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMapTracker.class);
 
+    private final Release release;
     private final List<Consumer<ClusterMap>> listeners = new ArrayList<>();
     private volatile Optional<ClusterMap> newest = Optional.empty();
     private boolean fetching;
@@ -32,6 +33,15 @@ public final class ClusterMapTracker {
     @FunctionalInterface
     public interface MapSource {
         Future<RpcResponse.NewestMap> send(RpcRequest.GetMap request);
+    }
+
+    public ClusterMapTracker(Release release) {
+        this.release = release;
+    }
+
+    /** Returns the release of this node, which decides which maps it may use. */
+    public Release release() {
+        return release;
     }
 
     /** Calls the listener with the current map, if any, and then with every newer map. */
@@ -50,7 +60,7 @@ public final class ClusterMapTracker {
 
     /** Adopts the map if it is newer and belongs to this cluster. Pass only maps that have been chosen. */
     public void offer(ClusterMap map) {
-        if (map.clusterVersion() < Release.OWN.lowest()) {
+        if (!release.fits(map.clusterVersion())) {
             // This node cannot write the formats of that version. The HeartbeatFilter decides whether it must exit.
             return;
         }

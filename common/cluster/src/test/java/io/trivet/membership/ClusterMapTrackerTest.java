@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.topology.ClusterMapDiff;
+import io.trivet.core.upgrade.Release;
 import io.trivet.fixture.FixedValues;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
@@ -19,7 +20,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class ClusterMapTrackerTest {
-    private final ClusterMapTracker maps = new ClusterMapTracker();
+    private final ClusterMapTracker maps = new ClusterMapTracker(Release.OWN);
     private final ClusterMap first = MembershipSamples.map(4);
     private final ClusterMap second = first.withWorker(MembershipSamples.worker(3));
     private final List<ClusterMap> notified = new ArrayList<>();
@@ -45,6 +46,14 @@ final class ClusterMapTrackerTest {
     @Test
     void ignoresTheMapOfAClusterThatHasSkippedAFinalization() {
         maps.receivePublished(Buffer.buffer(ClusterMapCodec.encodeUpdate(FixedValues.withClusterVersion(1, first))));
+        assertEquals(Optional.empty(), maps.newest());
+    }
+
+    @Test
+    void ignoresTheMapOfALaterClusterVersion() {
+        maps.offer(first.nextVersion()
+                .raiseClusterVersion(Release.OWN.highest() + 1)
+                .build());
         assertEquals(Optional.empty(), maps.newest());
     }
 

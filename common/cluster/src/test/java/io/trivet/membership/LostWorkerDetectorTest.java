@@ -7,6 +7,7 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.DiskLevel;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.upgrade.Release;
 import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.Heartbeat.PartitionReport;
 import io.trivet.transport.message.Heartbeat.Status;
@@ -28,7 +29,7 @@ final class LostWorkerDetectorTest {
     private final InMemoryNode zero = network.addNode("w0", 0);
     private final InMemoryNode one = network.addNode("w1", 0);
     private final InMemoryNode two = network.addNode("w2", 0);
-    private final ClusterMapTracker maps = new ClusterMapTracker();
+    private final ClusterMapTracker maps = new ClusterMapTracker(Release.OWN);
     private final LostWorkerDetector availability = new LostWorkerDetector(
             localNode.nodeList(), localNode.scheduler(), new FailureDetectionSettings(2_000, 6_000, GRACE));
     private Status workerOneStatus = Status.HEALTHY;
@@ -179,7 +180,7 @@ final class LostWorkerDetectorTest {
     void aNewWorkerGetsTimeToStart() {
         LostWorkerDetector beforeBootstrap = new LostWorkerDetector(
                 localNode.nodeList(), localNode.scheduler(), new FailureDetectionSettings(2_000, 6_000, 0));
-        beforeBootstrap.start(new ClusterMapTracker());
+        beforeBootstrap.start(new ClusterMapTracker(Release.OWN));
         workerOneStatus = Status.UNAVAILABLE;
         network.advance(10_000);
         assertEquals(workers(2), beforeBootstrap.clusterHealth(map).lost());

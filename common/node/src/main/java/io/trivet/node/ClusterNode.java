@@ -4,7 +4,6 @@ import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.routing.GatewaySettings;
-import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.ClusterInfo;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.FailureDetectionSettings;
@@ -95,7 +94,7 @@ public final class ClusterNode {
                         settings.lanes(),
                         url,
                         settings.zone(),
-                        Release.OWN),
+                        membership.maps().release()),
                 membership.maps().newest().map(Heartbeat.Cluster::of),
                 lineages.senderState().lineage(),
                 membership.maps().version(),

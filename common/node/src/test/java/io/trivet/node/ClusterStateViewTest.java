@@ -6,6 +6,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.NodeHealth;
 import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.upgrade.Release;
 import io.trivet.http.backend.NodeStatus;
 import io.trivet.http.backend.NodeStatus.Stats;
 import io.trivet.membership.ClusterMapTracker;
@@ -29,7 +30,7 @@ final class ClusterStateViewTest {
     private final InMemoryNode localNode = network.addNode("c1", 5_000);
     private final InMemoryNode one = network.addNode("w1", 0);
     private final InMemoryNode two = network.addNode("w2", 0);
-    private final ClusterMapTracker maps = new ClusterMapTracker();
+    private final ClusterMapTracker maps = new ClusterMapTracker(Release.OWN);
     private final LostWorkerDetector availability = new LostWorkerDetector(
             localNode.nodeList(), localNode.scheduler(), new FailureDetectionSettings(2_000, 6_000, 0));
     private final ClusterStateView view =

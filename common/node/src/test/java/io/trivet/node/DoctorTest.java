@@ -12,6 +12,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.limit.LimitName;
 import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.routing.RequestTimeline;
+import io.trivet.core.upgrade.Release;
 import io.trivet.doctor.Doctor;
 import io.trivet.doctor.InventorySource;
 import io.trivet.http.backend.FairShares;
@@ -40,7 +41,7 @@ import org.slf4j.LoggerFactory;
 final class DoctorTest {
     private final RpcClientFixture fixture = new RpcClientFixture();
     private final List<Doctor> doctors = new ArrayList<>();
-    private final ClusterMapTracker maps = new ClusterMapTracker();
+    private final ClusterMapTracker maps = new ClusterMapTracker(Release.OWN);
     private final List<ActivityRecorder> recorders = new ArrayList<>();
     private int queries;
 

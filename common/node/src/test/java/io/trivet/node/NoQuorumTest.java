@@ -13,6 +13,7 @@ import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.routing.GatewaySettings;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.upgrade.Release;
 import io.trivet.http.endpoint.ClusterEndpoints;
 import io.trivet.http.endpoint.RebalanceEstimator;
 import io.trivet.membership.ClusterMapTracker;
@@ -57,7 +58,7 @@ final class NoQuorumTest {
 
     private final InMemoryNetwork network = new InMemoryNetwork();
     private final InMemoryNode localNode = network.addNode("c1", 5_000);
-    private final ClusterMapTracker maps = new ClusterMapTracker();
+    private final ClusterMapTracker maps = new ClusterMapTracker(Release.OWN);
     private final LostWorkerDetector availability = new LostWorkerDetector(
             localNode.nodeList(), localNode.scheduler(), new FailureDetectionSettings(2_000, DOWN_AFTER, FOREVER));
     private final ClusterStateView cluster =

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.upgrade.Release;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.MembershipSamples;
 import io.trivet.transport.message.RpcRequest;
@@ -19,7 +20,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class NodeRpcHandlerTest {
-    private final ClusterMapTracker maps = new ClusterMapTracker();
+    private final ClusterMapTracker maps = new ClusterMapTracker(Release.OWN);
     private final StubLineages lineages = new StubLineages();
     private final NodeRpcHandler handler = new NodeRpcHandler(
             maps,

@@ -2,6 +2,7 @@ package io.trivet.node;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.upgrade.Release;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.ClusterMembership.LocalLanes;
 import io.trivet.membership.FailureDetectionSettings;
@@ -27,7 +28,7 @@ final class RpcClientFixture {
     final InMemoryNode localNode = network.addNode("c1", 5_000);
     final RpcEndpoint endpoint = localNode.openEndpoint(
             EventBusAddresses.MAIN_ENDPOINT, (from, request) -> Future.failedFuture("unexpected request"));
-    final ClusterMapTracker maps = new ClusterMapTracker();
+    final ClusterMapTracker maps = new ClusterMapTracker(Release.OWN);
     final HeartbeatAddressLookup directory = new HeartbeatAddressLookup(localNode.nodeList(), () -> LocalLanes.NONE);
     final LostWorkerDetector availability = new LostWorkerDetector(
             localNode.nodeList(), localNode.scheduler(), new FailureDetectionSettings(2_000, 6_000, 0));

@@ -15,7 +15,6 @@ import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.topology.ClusterMapDiff;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.Quorum;
-import io.trivet.core.upgrade.Release;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.NodeInfo;
 import io.trivet.transport.message.EventBusAddresses;
@@ -145,7 +144,7 @@ final class ClusterMapManager {
                         maintenance.mapVotersSynced(ballot.epoch());
                     }
                 });
-        ReplicatedClusterMap attempt = ReplicatedClusterMap.prepare(environment, mapVoters, ballots, Release.OWN);
+        ReplicatedClusterMap attempt = ReplicatedClusterMap.prepare(environment, mapVoters, ballots, maps.release());
         replicatedMap = Optional.of(attempt);
         return attempt;
     }

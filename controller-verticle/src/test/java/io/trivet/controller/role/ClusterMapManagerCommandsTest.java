@@ -59,13 +59,18 @@ final class ClusterMapManagerCommandsTest {
 
     @Test
     void aControllerExitsIfTheChosenMapIsTooNew() {
+        int later = Release.OWN.highest() + 1;
+        TestController upgraded = fixture.addController("c2", new Release("next", Release.OWN.highest(), later));
+        controller.node.freeze(25_000);
+        fixture.advance(10_000);
         // A command stores the controller's own map if that is newer than the chosen one.
-        controller.maps.offer(controller
-                .map()
-                .nextVersion()
-                .raiseClusterVersion(Release.OWN.highest() + 1)
-                .build());
-        execute(controller, new AdminCommand.Drain(3));
+        upgraded.maps.offer(
+                upgraded.map().nextVersion().raiseClusterVersion(later).build());
+        assertEquals(Status.DONE, execute(upgraded, new AdminCommand.Drain(3)).status());
+
+        upgraded.node.freeze(FOREVER_MILLIS);
+        fixture.advance(15_000);
+
         assertTrue(controller.exits.toString().contains("an upgrade was finalized"), controller.exits::toString);
     }
 

@@ -2,6 +2,7 @@ package io.trivet.controller.role;
 
 import io.trivet.core.planning.Planner;
 import io.trivet.core.topology.ClusterMap;
+import io.trivet.core.upgrade.Release;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.FailureDetectionSettings;
 import io.trivet.membership.InMemoryNetwork;
@@ -27,14 +28,15 @@ final class ControllerFixture {
     private long lastClusterId;
 
     final class TestController {
-        final ClusterMapTracker maps = new ClusterMapTracker();
+        final ClusterMapTracker maps;
         final InMemoryNode node;
         final ClusterMapManager mapManager;
         final List<String> exits = new ArrayList<>();
         boolean losesMaps;
         private int delivered;
 
-        private TestController(String name) {
+        private TestController(String name, Release release) {
+            maps = new ClusterMapTracker(release);
             node = network.addNode(name, 300_000);
             ControllerCandidacy candidacy = new ControllerCandidacy(
                     node.openEndpoint(
@@ -74,7 +76,11 @@ final class ControllerFixture {
 
     /** The new controller starts with the newest map, which a real node would fetch. */
     TestController addController(String name) {
-        TestController controller = new TestController(name);
+        return addController(name, Release.OWN);
+    }
+
+    TestController addController(String name, Release release) {
+        TestController controller = new TestController(name, release);
         controllers.forEach(other -> other.maps.newest().ifPresent(controller.maps::offer));
         controllers.add(controller);
         return controller;

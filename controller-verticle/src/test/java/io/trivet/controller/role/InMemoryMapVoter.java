@@ -6,6 +6,7 @@ import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.replica.InMemoryRows;
 import io.trivet.core.consensus.replica.InMemoryStorage;
 import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.upgrade.Release;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
@@ -27,7 +28,7 @@ import java.util.UUID;
 
 /** A worker with in-memory storage that only votes on cluster maps. */
 final class InMemoryMapVoter {
-    final ClusterMapTracker maps = new ClusterMapTracker();
+    final ClusterMapTracker maps = new ClusterMapTracker(Release.OWN);
     final InMemoryNode node;
     private final int database;
     final LaneReplicas replica;

@@ -10,6 +10,7 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.core.upgrade.Release;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.FailureDetectionSettings;
 import io.trivet.membership.InMemoryNetwork;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
 final class MapMaintenanceTest {
     private final InMemoryNetwork network = new InMemoryNetwork();
     private final InMemoryNode localNode = network.addNode("c1", 5_000);
-    private final ClusterMapTracker maps = new ClusterMapTracker();
+    private final ClusterMapTracker maps = new ClusterMapTracker(Release.OWN);
     private final LostWorkerDetector availability = new LostWorkerDetector(
             localNode.nodeList(), localNode.scheduler(), new FailureDetectionSettings(2_000, 6_000, 600_000));
     private final MapMaintenance maintenance = new MapMaintenance(

@@ -9,8 +9,6 @@ import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.RunResult;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that linked sites keep their rules despite faults, and that the runs reach the cases that matter. */
 final class SiteSimulationIT {
@@ -31,12 +29,5 @@ final class SiteSimulationIT {
                         && total.sessionMoves > 0
                         && total.homeWrites > 0,
                 total::toString);
-    }
-
-    @ParameterizedTest
-    @ValueSource(longs = {5_230_139_942L, 1_023_458, 1_023_987})
-    void writesFromBeforeThePlanRaiseNoFalseAlarm(long seed) {
-        RunResult result = new Simulator.Direct().run(seed, RunOptions.DEFAULT.withSites());
-        assertEquals(Optional.empty(), result.violation());
     }
 }

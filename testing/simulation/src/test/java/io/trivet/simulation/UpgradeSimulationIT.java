@@ -3,7 +3,7 @@ package io.trivet.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.simulation.model.UpgradeSimulation;
+import io.trivet.simulation.node.HealingSimulation;
 import io.trivet.simulation.run.RunCounters;
 import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.RunResult;
@@ -18,7 +18,7 @@ final class UpgradeSimulationIT {
     void upgradesKeepAllGuarantees() {
         RunCounters total = new RunCounters();
         for (long seed = 0; seed < SEEDS; seed++) {
-            RunResult result = UpgradeSimulation.run(seed, RunOptions.DEFAULT.withUpgrades());
+            RunResult result = HealingSimulation.run(seed, RunOptions.DEFAULT.withUpgrades());
             assertEquals(Optional.empty(), result.violation(), "seed " + seed);
             total.add(result.counters());
         }

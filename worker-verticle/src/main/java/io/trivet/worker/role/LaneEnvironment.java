@@ -1,6 +1,7 @@
 package io.trivet.worker.role;
 
 import io.trivet.core.consensus.protocol.ConsensusSettings;
+import io.trivet.core.link.LinkSettings;
 import io.trivet.scheduler.NodeLoop;
 import io.trivet.transport.message.EventBusAddresses;
 
@@ -28,7 +29,12 @@ public record LaneEnvironment(
      * @param reconnectMillis the pause between attempts to connect to PostgreSQL
      * @param backupKeyBytes the memory for the keys that change during a backup
      */
-    public record Tuning(long stallMillis, long reconnectMillis, long backupKeyBytes, ConsensusSettings consensus) {}
+    public record Tuning(
+            long stallMillis,
+            long reconnectMillis,
+            long backupKeyBytes,
+            LinkSettings links,
+            ConsensusSettings consensus) {}
 
     boolean owns(int partition) {
         return EventBusAddresses.laneOf(partition, lanes) == index;

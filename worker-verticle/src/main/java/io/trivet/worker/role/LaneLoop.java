@@ -76,7 +76,8 @@ public final class LaneLoop {
                         loop,
                         node.limits(),
                         lane::replicas,
-                        environment.tuning().backupKeyBytes()));
+                        environment.tuning().backupKeyBytes()),
+                environment.tuning().links());
         environment.events().watchFeed().attach(lane::replicas);
         RpcEndpoint endpoint =
                 node.membership().openEndpoint(EventBusAddresses.laneEndpoint(index), loop, this::senderState, handler);

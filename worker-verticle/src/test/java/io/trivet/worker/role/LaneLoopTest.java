@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.limit.LimitRegistry;
+import io.trivet.core.upgrade.Release;
 import io.trivet.core.watch.WatchFeed;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.VirtualLoop;
@@ -43,7 +44,7 @@ final class LaneLoopTest {
     void stopsOnlyAfterLeadershipsAreTransferredAndThenReportsNothing(Vertx vertx) {
         ClusterConnection unstarted =
                 new ClusterConnection(vertx, "w1", settings.server().cluster());
-        ClusterMembership membership = new ClusterMembership("w1", loop, unstarted, (code, reason) -> {});
+        ClusterMembership membership = new ClusterMembership("w1", Release.OWN, loop, unstarted, (code, reason) -> {});
         ClusterNode node = new Worker(settings.role(), membership, null, new WorkerExit((code, reason) -> {})).node();
         LaneLoop lane = new LaneLoop(0, node, this::environment, reports::add, transferred::future);
         lane.start(loop);

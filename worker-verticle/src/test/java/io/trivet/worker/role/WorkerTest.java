@@ -3,6 +3,7 @@ package io.trivet.worker.role;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
+import io.trivet.core.upgrade.Release;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.MembershipSamples;
 import io.trivet.membership.VirtualLoop;
@@ -30,7 +31,7 @@ final class WorkerTest {
     void aLineageRequestFailsUntilTheDatabaseIsRead(Vertx vertx) {
         ClusterConnection unstarted =
                 new ClusterConnection(vertx, "w1", settings.server().cluster());
-        ClusterMembership membership = new ClusterMembership("w1", loop, unstarted, (code, reason) -> {});
+        ClusterMembership membership = new ClusterMembership("w1", Release.OWN, loop, unstarted, (code, reason) -> {});
         Worker worker = new Worker(settings.role(), membership, null, new WorkerExit((code, reason) -> {}));
 
         assertTrue(worker.latestLineage(MembershipSamples.identity(2)).failed());

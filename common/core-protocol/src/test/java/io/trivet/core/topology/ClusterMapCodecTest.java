@@ -71,7 +71,7 @@ class ClusterMapCodecTest {
         byte[] bytes = ClusterMapCodec.encode(SampleClusterMaps.small(4));
         bytes[0] = (byte) (Release.OWN.highest() + 1);
 
-        assertThrows(IllegalArgumentException.class, () -> ClusterMapCodec.decode(bytes));
+        assertThrows(ClusterMapCodec.LaterVersionException.class, () -> ClusterMapCodec.decode(bytes, Release.OWN));
     }
 
     @Test

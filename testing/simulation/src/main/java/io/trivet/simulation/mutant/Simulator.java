@@ -1,6 +1,5 @@
 package io.trivet.simulation.mutant;
 
-import io.trivet.simulation.model.UpgradeSimulation;
 import io.trivet.simulation.node.HealingSimulation;
 import io.trivet.simulation.node.Simulation;
 import io.trivet.simulation.run.RunOptions;
@@ -20,11 +19,8 @@ public interface Simulator {
     final class Direct implements Simulator {
         @Override
         public RunResult run(long seed, RunOptions options) {
-            if (options.healing()) {
+            if (options.healing() || options.upgrades()) {
                 return HealingSimulation.run(seed, options);
-            }
-            if (options.upgrades()) {
-                return UpgradeSimulation.run(seed, options);
             }
             return options.sites() ? SiteSimulation.run(seed, options) : Simulation.run(seed, options);
         }

@@ -162,6 +162,7 @@ final class SiteMutants {
             Mutant.of("L11: a condition holds on a copy", in("IntentApplier").replace("!batch.isAtHome()", "false")),
             Mutant.of(
                     "L12: other sites expire the keys of a home",
+                    Scenario.COPY_WITH_FAST_CLOCK,
                     in("SharedKeyRules").replace("prefix.home().isEmpty() || isAtHome()", "true")),
             Mutant.of(
                     "L12: a new home continues with its own fencing numbers",

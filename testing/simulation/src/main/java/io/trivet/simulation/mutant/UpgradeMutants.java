@@ -21,8 +21,11 @@ final class UpgradeMutants {
                     "U3: a release runs in a later cluster version",
                     in("Release").remove("&& clusterVersion <= highest")),
             Mutant.of(
+                    "U3: a node stays although a heartbeat shows a later cluster version",
+                    in("HeartbeatFilter").replace("certain && sender.release().fits(version)", "false")),
+            Mutant.of(
                     "U4: a lane uses a cluster version before it is stored",
-                    in("LaneReplicas").remove("stored.add(storage.saveMap(newer));")));
+                    in("LaneReplicas").remove("upgraded ||")));
 
     private UpgradeMutants() {}
 }

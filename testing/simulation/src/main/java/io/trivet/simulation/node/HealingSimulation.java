@@ -26,6 +26,9 @@ public final class HealingSimulation {
     private static final int SEEDS_PER_ROLLING_RESTART = 25;
     private static final int REFILL_ROUNDS = 3;
 
+    /** An upgrade starts the clients again and again, and waits for them before it stops a node. */
+    private static final int UPGRADE_ROUNDS = 10;
+
     private enum Kind {
         /** Faults overlap. */
         MANY_FAULTS,
@@ -38,11 +41,16 @@ public final class HealingSimulation {
         /** A damaged worker refills itself. Then two workers at a time are damaged. */
         REFILLS,
         /** Two workers lose their disks, and an operator recovers the cluster. */
-        RECOVERY
+        RECOVERY,
+        /** An upgrade and its rollback are the only disturbance, so no request to another node may fail. */
+        UPGRADE,
+        /** The same steps meet overlapping faults. */
+        UPGRADE_WITH_FAULTS
     }
 
     private final SeededRandom random;
     private final Kind kind;
+    private final boolean isUpgrade;
     private final boolean endsWithRollingRestart;
     private final NodeCluster cluster;
     private final NodeNemesis nemesis;
@@ -50,25 +58,35 @@ public final class HealingSimulation {
 
     private HealingSimulation(long seed, RunOptions options) {
         this.random = new SeededRandom(seed);
-        Kind drawn = random.oneIn(16)
-                ? Kind.RECOVERY
-                : random.pick(List.of(Kind.MANY_FAULTS, Kind.MANY_FAULTS, Kind.EARLY_FAULTS, Kind.SINGLE_FAULTS));
-        Kind usual = seed % SEEDS_PER_REFILL == 2 ? Kind.REFILLS : drawn;
-        this.kind = seed % SEEDS_PER_LONG_OUTAGE == 0 ? Kind.LONG_OUTAGE : usual;
+        this.isUpgrade = options.upgrades();
+        this.kind = drawKind(seed);
         this.endsWithRollingRestart = seed % SEEDS_PER_ROLLING_RESTART == 4;
         int rounds = switch (kind) {
             case SINGLE_FAULTS -> SINGLE_FAULTS;
             case REFILLS -> REFILL_ROUNDS;
+            case UPGRADE, UPGRADE_WITH_FAULTS -> UPGRADE_ROUNDS;
             default -> 1;
         };
         RunProfile profile = RunProfile.ofHealing(random, options.operations() / rounds);
-        RunOptions drawnOptions = drawWorkloads(options);
+        // An upgrade takes a minute or more, which is too long for the checks of the other workloads.
+        RunOptions drawnOptions = isUpgrade ? options : drawWorkloads(options);
         SeededRandom burstRandom = new SeededRandom(~seed);
         boolean hasBursts = (kind == Kind.MANY_FAULTS || kind == Kind.EARLY_FAULTS) && burstRandom.oneIn(2);
         SmallLimits limits = hasBursts ? SmallLimits.draw(profile, burstRandom) : SmallLimits.NONE;
         this.cluster = new NodeCluster(new VirtualTime(), random.fork(), profile, drawnOptions, limits);
         this.workloads = new Workloads(cluster, random.fork(), drawnOptions, burstRandom);
         this.nemesis = new NodeNemesis(cluster, random.fork());
+    }
+
+    private Kind drawKind(long seed) {
+        if (isUpgrade) {
+            return random.oneIn(3) ? Kind.UPGRADE : Kind.UPGRADE_WITH_FAULTS;
+        }
+        Kind drawn = random.oneIn(16)
+                ? Kind.RECOVERY
+                : random.pick(List.of(Kind.MANY_FAULTS, Kind.MANY_FAULTS, Kind.EARLY_FAULTS, Kind.SINGLE_FAULTS));
+        Kind usual = seed % SEEDS_PER_REFILL == 2 ? Kind.REFILLS : drawn;
+        return seed % SEEDS_PER_LONG_OUTAGE == 0 ? Kind.LONG_OUTAGE : usual;
     }
 
     /** Every second run has transactions. Watches, backups and histories join at random. */
@@ -111,6 +129,8 @@ public final class HealingSimulation {
             }
             case REFILLS -> runRefills();
             case RECOVERY -> runRecovery();
+            case UPGRADE -> runUpgrade();
+            case UPGRADE_WITH_FAULTS -> runUpgradeWithFaults();
             default -> {
                 nemesis.start();
                 if (random.oneIn(2)) {
@@ -125,12 +145,13 @@ public final class HealingSimulation {
         if (endsWithRollingRestart) {
             new RollingRestart(cluster, this::awaitHealing).run();
         }
+        // The check after a load would take longer than the whole upgrade.
         return cluster.invariants()
                 .violation()
                 .or(cluster::checkKeysReadable)
                 .or(workloads::check)
                 .or(cluster::checkHistory)
-                .or(() -> workloads.checkRest(nemesis));
+                .or(() -> isUpgrade ? Optional.empty() : workloads.checkRest(nemesis));
     }
 
     private void runClients() {
@@ -156,6 +177,24 @@ public final class HealingSimulation {
         if (counters.failed + counters.failedLists + counters.unknown + counters.retried > 0) {
             cluster.invariants().report("a request has failed, although the only fault was " + fault);
         }
+    }
+
+    private void runUpgrade() {
+        UpgradeWorkload upgrade = new UpgradeWorkload(cluster, random, 30_000);
+        upgrade.run();
+        cluster.runUntil(Long.MAX_VALUE, cluster::areClientsDone);
+        checkNoRequestFailed("an upgrade");
+        upgrade.checkFinalized();
+        upgrade.rollBackTooLate();
+    }
+
+    /** The operator hardly waits, because a fault may last. */
+    private void runUpgradeWithFaults() {
+        UpgradeWorkload upgrade = new UpgradeWorkload(cluster, random, 1_500);
+        nemesis.start();
+        upgrade.run();
+        upgrade.rollBackTooLate();
+        cluster.runUntil(Long.MAX_VALUE, cluster::areClientsDone);
     }
 
     private void runRefills() {

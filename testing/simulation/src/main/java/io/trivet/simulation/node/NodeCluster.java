@@ -1,10 +1,12 @@
 package io.trivet.simulation.node;
 
+import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
 import io.trivet.core.limit.Limit;
 import io.trivet.core.limit.LimitName;
 import io.trivet.core.limit.LimitRegistry;
+import io.trivet.core.link.LinkSettings;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.fixture.VirtualTime;
@@ -16,6 +18,7 @@ import io.trivet.simulation.run.RunProfile;
 import io.trivet.simulation.run.RunResult;
 import io.trivet.simulation.run.RunTrace;
 import io.trivet.simulation.run.SeededRandom;
+import io.trivet.simulation.workload.CheckingListener;
 import io.trivet.simulation.workload.TestedCluster;
 import io.trivet.simulation.world.SimDatabase;
 import java.util.ArrayList;
@@ -26,8 +29,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Holds the real nodes of one run. */
-final class NodeCluster extends TestedCluster {
+/** Holds the real nodes of one cluster. */
+public final class NodeCluster extends TestedCluster {
     private static final int MEMORY_BYTES = 64 << 20;
 
     private final SeededRandom random;
@@ -37,27 +40,51 @@ final class NodeCluster extends TestedCluster {
     private final List<SimNode> nodes = new ArrayList<>();
     private final List<LimitRegistry> limitsOfAllProcesses = new ArrayList<>();
     private Optional<SimNode> avoided = Optional.empty();
+    private Optional<ConsensusListener> site = Optional.empty();
     private Consumer<SimNode> onNewMap = first -> {};
     private int nextIndex;
     private long clockError;
     private boolean hasMapQuorum = true;
 
     NodeCluster(VirtualTime time, SeededRandom random, RunProfile profile, RunOptions options, SmallLimits limits) {
-        super(time, profile, new RunTrace(time, options.traced()), new RunCounters(), options.transactions());
+        this(time, new RunTrace(time, options.traced()), new RunCounters(), random, profile, options, limits);
+    }
+
+    /** Creates one of several clusters that share the time, the trace and the counters of a run. */
+    public NodeCluster(
+            VirtualTime time, RunTrace trace, RunCounters counters, SeededRandom random, RunProfile profile) {
+        this(time, trace, counters, random, profile, RunOptions.DEFAULT, SmallLimits.NONE);
+    }
+
+    private NodeCluster(
+            VirtualTime time,
+            RunTrace trace,
+            RunCounters counters,
+            SeededRandom random,
+            RunProfile profile,
+            RunOptions options,
+            SmallLimits limits) {
+        super(time, profile, trace, counters, options.transactions());
         this.random = random;
         this.bus = new SimBus(this, random.fork());
         this.settings = new NodeSettings(profile, random, limits);
     }
 
-    @Override
-    public RunResult run(long seed, String kind, RunOptions options, Supplier<Optional<String>> steps) {
-        RunResult result = LogCapture.during(
-                () -> super.run(seed, kind, options, () -> withLimitsInTrace(steps)), new NodeLog(this)::add);
+    /** Runs the steps, which return a violation if they find one. */
+    RunResult run(long seed, String kind, RunOptions options, Supplier<Optional<String>> steps) {
+        if (options.digested()) {
+            digest().enable();
+        }
+        Optional<String> violation =
+                LogCapture.during(() -> RunResult.catching(() -> withLimitsInTrace(steps)), new NodeLog(this)::add);
+        counters().runs = 1;
+        counters().events = time().executed();
         for (LimitName name : LimitName.values()) {
             boolean reached = limitsOfAllProcesses.stream().anyMatch(limits -> limits.refusals(name) > 0);
             counters().runsAtLimit.put(name.label(), reached ? 1L : 0L);
         }
-        return result;
+        return new RunResult(
+                seed, kind, violation, counters(), trace().lines(), digest().finish(violation.isPresent()));
     }
 
     private Optional<String> withLimitsInTrace(Supplier<Optional<String>> steps) {
@@ -80,7 +107,18 @@ final class NodeCluster extends TestedCluster {
         return new MemoryBudget(limits, MEMORY_BYTES);
     }
 
-    void start() {
+    /** Call this before the start. The listener gets the protocol's events of all workers. */
+    public void actAsSite(LinkSettings links, ConsensusListener listener) {
+        settings.useLinks(links);
+        site = Optional.of(listener);
+    }
+
+    ConsensusListener newListener(SimNode worker) {
+        ConsensusListener checks = new CheckingListener(this, worker);
+        return site.isPresent() ? new ListenerPair(checks, site.get()) : checks;
+    }
+
+    public void start() {
         trace().add(() -> profile() + " " + settings);
         RunProfile.Shape shape = profile().shape();
         // Each separate gateway is a controller too.
@@ -101,9 +139,15 @@ final class NodeCluster extends TestedCluster {
     void onMap(SimNode at, ClusterMap map) {
         boolean isNew = map.version()
                 > invariants().newestMap().map(ClusterMap::version).orElse(0L);
+        if (isNew) {
+            UpgradeWorkload.checkFinalization(this, map);
+        }
         invariants().onMapChosen(map);
         if (isNew) {
-            countMap(map);
+            counters().maps++;
+            counters().configs = map.partitions().stream()
+                    .mapToLong(each -> each.config().epoch())
+                    .sum();
             nodes.forEach(node -> node.refillIfUndetectable(map));
             onNewMap.accept(at);
         }
@@ -127,17 +171,24 @@ final class NodeCluster extends TestedCluster {
                 .findFirst();
     }
 
+    /** Whether a worker has lost its database for good. */
+    public boolean hasLostWorker() {
+        return invariants().newestMap().stream()
+                .flatMap(map -> map.workers().stream())
+                .anyMatch(known -> worker(known.number()).isEmpty());
+    }
+
     ClusterMap map() {
         return invariants().newestMap().orElseThrow();
     }
 
     /** Returns empty if the key was purged or never written. */
-    Optional<Row> newestChosenRow(Bytes key) {
-        return invariants().newestChosenRow(map().partitionOf(key.array()), key);
+    public Optional<Row> newestChosenRow(Bytes key) {
+        return invariants().newestMap().flatMap(map -> invariants().newestChosenRow(map.partitionOf(key.array()), key));
     }
 
     /** Sets the clocks of all machines this far ahead of the right time. */
-    void setClockError(long millis) {
+    public void setClockError(long millis) {
         trace().add(() -> "all clocks are " + millis + " ms ahead");
         nodes.forEach(node -> node.clock().jump(millis - clockError));
         clockError = millis;
@@ -169,7 +220,7 @@ final class NodeCluster extends TestedCluster {
         return random.pick(gateways());
     }
 
-    boolean areGatewaysReady() {
+    public boolean areGatewaysReady() {
         return gateways().stream().allMatch(node -> node.process().isReady());
     }
 

@@ -7,12 +7,17 @@ import io.trivet.core.consensus.protocol.KeyInDoubtException;
 import io.trivet.simulation.workload.CheckingListener;
 
 /** Puts the log of the nodes into the trace of a run. A logged error is a violation. */
-record NodeLog(NodeCluster cluster) {
-    void add(ILoggingEvent event) {
+public record NodeLog(NodeCluster cluster) {
+    public void add(ILoggingEvent event) {
         cluster.trace().add(() -> describe(event));
         if (event.getLevel() == Level.ERROR && !isDoubt(event)) {
             cluster.invariants().report(describe(event) + " " + ThrowableProxyUtil.asString(event.getThrowableProxy()));
         }
+    }
+
+    /** Whether the code that runs now belongs to a node of this cluster. */
+    public boolean isInTurn() {
+        return cluster.nodes().stream().anyMatch(node -> node.time().isInTurn());
     }
 
     /** {@link CheckingListener} checks that damage explains each doubt. */

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Injects faults into the nodes, and sends an operator's commands. */
-final class NodeNemesis {
+public final class NodeNemesis {
     private static final int MAX_WORKERS = 6;
     private static final int SETTLE_MILLIS = 3_000;
 
@@ -28,7 +28,7 @@ final class NodeNemesis {
     private final Map<SimNode, SimDatabase.Snapshot> backups = new HashMap<>();
     private long faultsEndAt = -SETTLE_MILLIS;
 
-    NodeNemesis(NodeCluster cluster, SeededRandom random) {
+    public NodeNemesis(NodeCluster cluster, SeededRandom random) {
         this.cluster = cluster;
         this.random = random;
         this.kind = cluster.profile().kind();
@@ -36,14 +36,14 @@ final class NodeNemesis {
     }
 
     /** Call this in a healthy cluster. From then on, one worker may lose its disk, which every quorum survives. */
-    void backUp() {
+    public void backUp() {
         cluster.workers()
                 .forEach(worker ->
                         backups.put(worker, worker.database().orElseThrow().snapshot()));
     }
 
     /** Injects overlapping faults until the cluster is healed. Many hit while a new map spreads. */
-    void start() {
+    public void start() {
         RunProfile.Faults faults = cluster.profile().faults();
         cluster.onNewMap(first -> {
             if (random.oneIn(pace.newMapOdds())) {
@@ -118,7 +118,7 @@ final class NodeNemesis {
     }
 
     /** Ends pauses and stalls at once. New connections to the databases no longer stall. */
-    void stop() {
+    public void stop() {
         cluster.heal();
         for (SimNode node : cluster.nodes()) {
             node.time().resume();

@@ -3,6 +3,7 @@ package io.trivet.simulation.node;
 import io.trivet.controller.ControllerVerticle;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.limit.LimitName;
+import io.trivet.core.link.LinkSettings;
 import io.trivet.core.watch.WatchFeed;
 import io.trivet.node.ClusterNode;
 import io.trivet.settings.Configuration;
@@ -33,6 +34,7 @@ final class NodeSettings {
     private final WatchFeed.Limits watchLimits;
     private final JsonObject json;
     private final SmallLimits smallLimits;
+    private LinkSettings links = LinkSettings.DEFAULTS;
 
     NodeSettings(RunProfile profile, SeededRandom random, SmallLimits smallLimits) {
         this.profile = profile;
@@ -59,6 +61,10 @@ final class NodeSettings {
         return smallLimits;
     }
 
+    void useLinks(LinkSettings ofSite) {
+        links = ofSite;
+    }
+
     boolean hasZones() {
         return hasZones;
     }
@@ -76,9 +82,11 @@ final class NodeSettings {
         LaneEnvironment.Tuning tuning = real.tuning();
         if (!profile.hasRealLimits()) {
             long backupBytes = backupsOverflow ? TINY_BACKUP_BYTES : tuning.backupKeyBytes();
-            tuning = new LaneEnvironment.Tuning(STALL_MILLIS, RECONNECT_MILLIS, backupBytes, consensus());
+            tuning = new LaneEnvironment.Tuning(STALL_MILLIS, RECONNECT_MILLIS, backupBytes, links, consensus());
         }
-        return new Worker.Settings(ofNode(real.node()), tuning, watchLimits, real.isAlone());
+        // A site's only worker would otherwise wait for other workers after each start.
+        boolean isAlone = profile.shape().workers() == 1;
+        return new Worker.Settings(ofNode(real.node()), tuning, watchLimits, isAlone);
     }
 
     /** A partition refuses keys for lack of memory only once it has more than its own share. */

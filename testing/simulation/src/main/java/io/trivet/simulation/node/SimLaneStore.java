@@ -19,12 +19,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /** Adds the calls of the real worker to a {@link SimStore}. */
 final class SimLaneStore extends SimStore implements LaneStore {
     private static final PostgresStore.Stats FAST = new PostgresStore.Stats(0, 0, 500, 0, 0, 0, 0);
 
     private final AtomicLong commits;
+    private final Consumer<Future<?>> onCommitSent;
 
     /** @param commits counts the confirmed commits of this lane, over all its connections */
     SimLaneStore(
@@ -33,14 +35,18 @@ final class SimLaneStore extends SimStore implements LaneStore {
             SimScheduler time,
             SimLatency latency,
             SimStoreOptions options,
-            AtomicLong commits) {
+            AtomicLong commits,
+            Consumer<Future<?>> onCommitSent) {
         super(database, lane, time, latency, options);
         this.commits = commits;
+        this.onCommitSent = onCommitSent;
     }
 
     @Override
     public Future<CommitResult> commit(Write write) {
-        return super.commit(write).map(result -> {
+        Future<CommitResult> sent = super.commit(write);
+        onCommitSent.accept(sent);
+        return sent.map(result -> {
             commits.incrementAndGet();
             return result;
         });

@@ -2,10 +2,12 @@ package io.trivet.simulation.node;
 
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.RestoredDatabaseCheck;
+import io.trivet.core.link.LinkRequestClient;
 import io.trivet.core.listing.ListingTransport;
 import io.trivet.core.routing.Gateway;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
+import io.trivet.core.upgrade.Release;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.fixture.SimWallClock;
 import io.trivet.membership.ProcessExit;
@@ -20,7 +22,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** The machine of one node: its settings, its current process, and its database if it is a worker. */
-final class SimNode implements ClientGateway {
+public final class SimNode implements ClientGateway {
     private final NodeCluster cluster;
     private final SeededRandom random;
     private final int index;
@@ -29,6 +31,9 @@ final class SimNode implements ClientGateway {
     private final SimWallClock clock;
     private Optional<SimDatabase> database = Optional.empty();
     private SimNodeProcess process;
+    private Runnable onStart = () -> {};
+    private Release release = UpgradeWorkload.PREVIOUS;
+    private boolean hadNextRelease;
     private boolean restored;
     private boolean hadTwoProcesses;
     private boolean damaged;
@@ -54,6 +59,29 @@ final class SimNode implements ClientGateway {
     private void start() {
         cluster.trace().add(() -> name + " starts");
         process = new SimNodeProcess(cluster, this, random.fork());
+        onStart.run();
+    }
+
+    /** Runs the task now, and again for each new process. */
+    public void runOnEachStart(Runnable task) {
+        onStart = task;
+        task.run();
+    }
+
+    /** The next process runs this release. A running process is killed. */
+    void install(Release installed) {
+        cluster.trace().add(() -> name + " gets " + installed);
+        release = installed;
+        hadNextRelease |= installed.equals(UpgradeWorkload.NEXT);
+        restart();
+    }
+
+    Release release() {
+        return release;
+    }
+
+    boolean hadNextRelease() {
+        return hadNextRelease;
     }
 
     /** The first process keeps running until it notices that it was replaced. */
@@ -83,8 +111,8 @@ final class SimNode implements ClientGateway {
     }
 
     /**
-     * Only a second process, a restored database or damage is a reason to exit. The operator refills a restored worker,
-     * and repairs a damaged database, so that two of them lose no write.
+     * Only an old release, a second process, a restored database or damage is a reason to exit. The operator upgrades
+     * an old node, refills a restored worker, and repairs a damaged database, so that two of them lose no write.
      */
     void onExit(SimNodeProcess exiting, int code, String reason) {
         cluster.trace().add(() -> name + " exits: " + reason);
@@ -93,7 +121,10 @@ final class SimNode implements ClientGateway {
             return;
         }
         restart();
-        if (restored) {
+        if (reason.contains(UpgradeWorkload.PREVIOUS.toString())) {
+            cluster.counters().misfits++;
+            install(UpgradeWorkload.NEXT);
+        } else if (restored) {
             replaceDisk();
         } else if (damaged || keepsDamagedDatabase && code == ProcessExit.RESTART) {
             damaged = false;
@@ -259,6 +290,15 @@ final class SimNode implements ClientGateway {
     @Override
     public ListingTransport listingTransport() {
         return process.leaders();
+    }
+
+    public LinkRequestClient linkRequests() {
+        return process.leaders();
+    }
+
+    /** Whether the node runs, and knows where to send a request. */
+    public boolean canRoute() {
+        return time().isAlive() && process.hasMap();
     }
 
     @Override

@@ -47,9 +47,9 @@ final class SimNodeProcess {
         this.port = cluster.bus().new Port(machine.index(), machine.toString(), time);
         NodeLoop main = new VirtualLoop(time, random.generator());
         ProcessExit exit = (code, reason) -> machine.onExit(this, code, reason);
-        ClusterMembership membership = new ClusterMembership(machine.toString(), main, port, exit);
+        ClusterMembership membership = new ClusterMembership(machine.toString(), machine.release(), main, port, exit);
         ControllerSettings settings = ControllerSettings.read(machine.configuration());
-        this.storage = machine.database().map(database -> new SimWorkerMachine(cluster, machine, time, main));
+        this.storage = machine.database().map(database -> new SimWorkerMachine(cluster, machine, time, membership));
         if (storage.isPresent()) {
             Worker.Settings role = cluster.settings()
                     .ofWorker(WorkerSettings.read(machine.configuration()).role());
@@ -78,6 +78,11 @@ final class SimNodeProcess {
                 new RpcLeaderClient(node.endpoint(), node.view(), membership.directory(), new LeaderSearch(gateway));
         this.watches = new SimWatchHub(leaders, main);
         membership.maps().onNewer(map -> cluster.onMap(machine, map));
+        membership.maps().onNewer(map -> {
+            if (map.clusterVersion() > membership.maps().release().highest()) {
+                cluster.invariants().report("U1: " + machine + " uses a map that its release does not support");
+            }
+        });
     }
 
     void kill() {
@@ -134,9 +139,13 @@ final class SimNodeProcess {
 
     /** The command may fail or be refused, as an operator's command may. */
     void send(AdminCommand command) {
+        send(command, COMMAND_TIMEOUT_MILLIS);
+    }
+
+    void send(AdminCommand command, long timeoutMillis) {
         AdminClient admin =
                 new RpcAdminClient(node.endpoint(), node.membership().nodeList(), time, leave, () -> false);
-        time.deliver(() -> admin.execute(command, COMMAND_TIMEOUT_MILLIS));
+        time.deliver(() -> admin.execute(command, timeoutMillis));
     }
 
     RpcLeaderClient leaders() {

@@ -4,12 +4,12 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.data.DatabaseLineage;
 import io.trivet.core.data.RestoredDatabaseCheck;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.fixture.SimScheduler;
+import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.VirtualLoop;
 import io.trivet.scheduler.NodeLoop;
 import io.trivet.simulation.run.RunProfile;
-import io.trivet.simulation.workload.CheckingListener;
-import io.trivet.simulation.workload.TestedCluster;
 import io.trivet.simulation.world.SimDatabase;
 import io.trivet.simulation.world.SimLatency;
 import io.trivet.simulation.world.SimNodeRow;
@@ -35,18 +35,20 @@ import java.util.stream.Stream;
 final class SimWorkerMachine implements WorkerMachine {
     private static final int MAX_SET_ASIDE_MILLIS = 3_000;
 
-    private final TestedCluster cluster;
+    private final NodeCluster cluster;
     private final SimNode node;
     private final SimDatabase database;
     private final SimStoreOptions options;
     private final SimScheduler time;
+    private final ClusterMembership membership;
     private final NodeLoop main;
     private final ConsensusListener checks;
     private final List<AtomicLong> laneCommits;
     private final List<LaneLoop> lanes = new ArrayList<>();
     private final List<SimStore> stores = new ArrayList<>();
+    private boolean usesNextFormats;
 
-    SimWorkerMachine(TestedCluster cluster, SimNode node, SimScheduler time, NodeLoop main) {
+    SimWorkerMachine(NodeCluster cluster, SimNode node, SimScheduler time, ClusterMembership membership) {
         SimStoreOptions fenced =
                 SimStoreOptions.defaults(cluster.profile().shape().lanes());
         this.cluster = cluster;
@@ -54,10 +56,30 @@ final class SimWorkerMachine implements WorkerMachine {
         this.options = node.locksDatabase() ? fenced.confirmingFromMemory() : fenced;
         this.database = node.database().orElseThrow();
         this.time = time;
-        this.main = main;
-        this.checks = new CheckingListener(cluster, node);
+        this.membership = membership;
+        this.main = membership.loop();
+        this.checks = cluster.newListener(node);
         this.laneCommits =
                 Stream.generate(AtomicLong::new).limit(options.lanes()).toList();
+        membership.maps().onNewer(this::onMap);
+    }
+
+    /** The lanes get a map one turn after the main loop. */
+    private void onMap(ClusterMap map) {
+        if (map.clusterVersion() == UpgradeWorkload.NEXT.highest()) {
+            time.schedule(1, () -> usesNextFormats = true);
+        }
+    }
+
+    /** Rule U4. The next release may write anything in its own formats once the lane has the finalized map. */
+    private void checkVersionIsStored(Future<?> commit) {
+        if (usesNextFormats) {
+            commit.onSuccess(done -> {
+                if (database.node().clusterVersion < UpgradeWorkload.NEXT.highest() && !node.isRestored()) {
+                    cluster.invariants().report("U4: " + node + " commits before it has stored the cluster version");
+                }
+            });
+        }
     }
 
     void start(Worker worker) {
@@ -68,17 +90,27 @@ final class SimWorkerMachine implements WorkerMachine {
         SimStore store = newStore(0);
         store.connect()
                 .compose(connected -> store.transaction(any -> recordStart()))
-                .onSuccess(found -> worker.start(new WorkerState(found, Optional::empty)))
+                .onSuccess(found -> found.ifPresentOrElse(
+                        state -> worker.start(new WorkerState(state, Optional::empty)), this::exitAsMisfit))
                 .onFailure(cause -> time.schedule(cluster.profile().times().reopenMillis(), () -> start(worker)));
     }
 
-    private WorkerDatabase.StartState recordStart() {
+    private void exitAsMisfit() {
+        membership.exitAsMisfit("the database does not fit " + membership.maps().release());
+    }
+
+    /** Returns empty if the release does not fit the database (U3). */
+    private Optional<WorkerDatabase.StartState> recordStart() {
         SimNodeRow row = database.node();
+        if (!membership.maps().release().fits(row.clusterVersion)) {
+            return Optional.empty();
+        }
         IntStream.range(0, laneCommits.size()).forEach(database::raiseFence);
         row.incarnation++;
         row.nonce = main.random().nextLong() | 1;
         List<Long> commits = Collections.nCopies(laneCommits.size(), 0L);
-        return new WorkerDatabase.StartState(database.lineage(row.nonce), commits, row.map, row.seenLineages);
+        return Optional.of(
+                new WorkerDatabase.StartState(database.lineage(row.nonce), commits, row.map, row.seenLineages));
     }
 
     private SimLaneStore newStore(int lane) {
@@ -86,7 +118,8 @@ final class SimWorkerMachine implements WorkerMachine {
         SimLatency latency = cluster.isHealed()
                 ? new SimLatency(main.random(), 0)
                 : new SimLatency(main.random(), profile.faults().stallChance(), profile.slowdown());
-        SimLaneStore store = new SimLaneStore(database, lane, time, latency, options, laneCommits.get(lane));
+        SimLaneStore store = new SimLaneStore(
+                database, lane, time, latency, options, laneCommits.get(lane), this::checkVersionIsStored);
         if (stores.removeIf(SimStore::isDead)) {
             cluster.counters().lanesLost++;
         }

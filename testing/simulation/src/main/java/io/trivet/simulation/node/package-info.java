@@ -1,2 +1,2 @@
-/** Runs the real workers and controllers, with faults, watches, backups and histories. */
+/** Runs the real workers and controllers, with faults, watches, backups, histories and upgrades. */
 package io.trivet.simulation.node;

@@ -25,7 +25,7 @@ public final class LogCapture extends UnsynchronizedAppenderBase<ILoggingEvent> 
         logger.addAppender(appender);
     }
 
-    public static RunResult during(Supplier<RunResult> run, Consumer<ILoggingEvent> reader) {
+    public static <T> T during(Supplier<T> run, Consumer<ILoggingEvent> reader) {
         READER.set(reader);
         try {
             return run.get();

@@ -151,7 +151,7 @@ public record RunProfile(
     }
 
     /** Loses no message and changes no replica. Keys remember enough idempotency keys for every retry to succeed. */
-    public RunProfile withoutFaults() {
+    private RunProfile withoutFaults() {
         Network perfect = new Network(0, 0, 0, network.maxLatencyMillis());
         ConsensusSettings.Times times = new ConsensusSettings.Times(
                 30,

@@ -87,6 +87,21 @@ final class RejoinScenarios {
                 : Optional.empty();
     }
 
+    /** The clock of the copy runs ahead, so the key seems expired there. The home then pulls the copy's row (L12). */
+    static Optional<String> copyWithFastClock() {
+        Site home = new Site("eu", "1");
+        Site copy = new Site("us", "2");
+        linkWithHome(home, home, copy);
+        home.execute(new Operation.Action.Put(Bytes.utf8("lease"), "", 5_000));
+        copy.pull(home);
+        copy.cluster.run(10_000);
+        if (copy.hasKey()) {
+            return Optional.of("the copy shows an expired key");
+        }
+        home.pull(copy);
+        return home.hasKey() ? Optional.empty() : Optional.of("a key has expired early at its home");
+    }
+
     /** The home moves twice after the backup. Then all sites are lost, and the backup is restored twice (L16). */
     static Optional<String> allSitesRestored() {
         Site eu = new Site("eu", "1");

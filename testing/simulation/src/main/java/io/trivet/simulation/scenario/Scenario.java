@@ -110,6 +110,7 @@ public enum Scenario {
     REMOVED_SITE_RETURNS(RejoinScenarios::removedSiteReturns),
     REMOVED_SITE_HAS_NEWEST_PLAN(RejoinScenarios::removedSiteHasNewestPlan),
     REMOVED_HOME_WRITES(RejoinScenarios::removedHomeWrites),
+    COPY_WITH_FAST_CLOCK(RejoinScenarios::copyWithFastClock),
     ALL_SITES_RESTORED(RejoinScenarios::allSitesRestored),
     BACKUP_OF_INTERRUPTED_LEADER(BackupScenarios::interruptedLeader),
     UNCHOSEN_ROW_IN_BACKUP_PAGE(BackupScenarios::unchosenRowInPage),

@@ -18,7 +18,6 @@ import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.fixture.VirtualTime;
 import io.trivet.simulation.workload.Invariants;
-import io.trivet.simulation.workload.RandomPlanner;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -73,7 +72,7 @@ final class ScriptedCluster {
         this.maintenance = maintenance;
         PartitionConfig config = PartitionConfig.of(0, WorkerSet.of(A, B, C));
         List<WorkerInfo> workers = IntStream.range(0, 5)
-                .mapToObj(i -> RandomPlanner.activeWorker(i, new UUID(1, i), "w" + i))
+                .mapToObj(i -> new WorkerInfo(i, new UUID(1, i), "w" + i, 0, 0, WorkerInfo.State.ACTIVE, "", ""))
                 .toList();
         ClusterMap.Assignment first = new ClusterMap.Assignment(config, A);
         this.map = ClusterMap.initial(new UUID(0, 1), 3, workers, List.of(first, first), config);

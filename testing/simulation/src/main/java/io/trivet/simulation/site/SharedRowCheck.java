@@ -91,7 +91,7 @@ final class SharedRowCheck {
 
     void endWrite(Write write, GatewayResult result) {
         if (!(result instanceof GatewayResult.Unknown)) {
-            write.endedAt = run.world().time().now();
+            write.endedAt = run.time().now();
             write.count =
                     result instanceof GatewayResult.Done done ? done.reply().fencingNumber() : 0;
         }
@@ -104,7 +104,7 @@ final class SharedRowCheck {
 
     private void offer(SimSite site, Bytes key, SharedRow row) {
         for (Version version : row.versions()) {
-            held(site, key).offeredAt.putIfAbsent(version, run.world().time().now());
+            held(site, key).offeredAt.putIfAbsent(version, run.time().now());
             versions.computeIfAbsent(key, first -> new LinkedHashSet<>()).add(version);
         }
     }
@@ -153,7 +153,7 @@ final class SharedRowCheck {
                     .forEach(version -> run.report("key " + key + ": " + version + " was lost at " + site));
         }
         if (row.versions().size() > 1) {
-            run.world().counters().conflicts++;
+            run.counters().conflicts++;
         }
         if (before.stored.filter(SharedRowCheck::isUnsharedTombstone).isPresent()) {
             before.deletedUnshared = before.deletedUnshared.merge(row.clock());
@@ -168,7 +168,7 @@ final class SharedRowCheck {
     }
 
     private boolean mayBeRemoved(Bytes key, Version version) {
-        long latestClock = SimWallClock.START + run.world().time().now() + SimSite.MAX_CLOCK_OFFSET + 20;
+        long latestClock = SimWallClock.START + run.time().now() + SimSite.MAX_CLOCK_OFFSET + 20;
         return version.expiresAt() <= latestClock
                 || writes.get(key).stream()
                         .filter(write -> !write.touch || hasCopy(write.site, key, version))
@@ -213,7 +213,7 @@ final class SharedRowCheck {
             return;
         }
         storedRounds.put(link, progress.round());
-        run.world().counters().rounds++;
+        run.counters().rounds++;
         // Rounds that begin together share one row of the counter, so only the last of them has clocks here.
         beforeRounds.get(source).getOrDefault(progress.round(), Map.of()).forEach((key, clock) -> {
             if (run.plan(progress.planVersion()).prefixOf(key).isPresent()

@@ -11,7 +11,7 @@ import io.trivet.core.sharing.SitePlan;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
 import io.trivet.core.transaction.TransactionRequest.StoredLimit;
-import io.trivet.simulation.model.SimGateway;
+import io.trivet.simulation.node.SimNode;
 import io.trivet.simulation.run.SeededRandom;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -51,13 +51,13 @@ final class SimHomeClient {
         if (run.isHealed()) {
             return;
         }
-        run.world().time().schedule(run.thinkMillis(random), this::next);
+        run.time().schedule(run.thinkMillis(random), this::next);
         SimSite site = randomSite();
-        SimGateway gateway = site.cluster().pickGateway(random);
-        if (!gateway.isReady() || site.plan().version() == 0 || !site.isActive()) {
+        SimNode gateway = site.cluster().pickGateway(random);
+        if (!gateway.canRoute() || site.plan().version() == 0 || !site.isActive()) {
             return;
         }
-        run.world().counters().operations++;
+        run.counters().operations++;
         switch (random.below(5)) {
             case 0, 1, 2 -> increment(site, gateway);
             case 3 -> acquire(site, gateway);
@@ -77,7 +77,7 @@ final class SimHomeClient {
     }
 
     /** A removed site may take increments with it, but never those that a remaining site holds. */
-    private void increment(SimSite site, SimGateway gateway) {
+    private void increment(SimSite site, SimNode gateway) {
         long removals = run.removals();
         long acknowledged = counterRemovals == removals ? counter : 0;
         long copied = run.sites().stream()
@@ -89,7 +89,7 @@ final class SimHomeClient {
         sendIncrement(gateway)
                 .onSuccess(found -> found.filter(reply -> !reply.isDecline() && run.removals() == removals)
                         .ifPresent(reply -> {
-                            run.world().counters().homeWrites++;
+                            run.counters().homeWrites++;
                             site.cluster().trace().add(() -> "has incremented " + COUNTER + ": " + reply);
                             if (reply.counter() <= Math.max(acknowledged, copied)
                                     || reply.fencingNumber() <= fencingBefore) {
@@ -107,7 +107,7 @@ final class SimHomeClient {
         return fencingNumber - count < 1_000_000;
     }
 
-    private Future<Optional<WriteReply>> sendIncrement(SimGateway gateway) {
+    private Future<Optional<WriteReply>> sendIncrement(SimNode gateway) {
         Operation.Action increment = new Operation.Action.Increment(1);
         if (random.oneIn(2)) {
             return write(gateway, COUNTER, increment);
@@ -117,8 +117,8 @@ final class SimHomeClient {
     }
 
     /** Sites have different clocks, so a lease has its full length only while its home stays. */
-    private void acquire(SimSite site, SimGateway gateway) {
-        long now = run.world().time().now();
+    private void acquire(SimSite site, SimNode gateway) {
+        long now = run.time().now();
         Lease wanted = new Lease(
                 new UUID(0, random.nextLong()),
                 site,
@@ -132,7 +132,7 @@ final class SimHomeClient {
                             before.filter(held -> lease.equals(before) && held.site == site)
                                     .filter(held ->
                                             held.planVersion == run.plan().version() && run.isSettled())
-                                    .filter(held -> run.world().time().now() < held.heldUntil)
+                                    .filter(held -> run.time().now() < held.heldUntil)
                                     .ifPresent(
                                             held -> run.report("key " + LOCK + ": a lease has ended early at " + site));
                             lease = Optional.of(wanted);
@@ -140,11 +140,13 @@ final class SimHomeClient {
     }
 
     /** The other site's copy may still show the released lease. */
-    private void releaseAndUse(Lease held, SimGateway user) {
+    private void releaseAndUse(Lease held, SimNode user) {
         lease = Optional.empty();
         Condition stillHeld = new Condition.Held(LOCK, held.id);
         SimSite site = random.pick(run.sites());
-        SimGateway gateway = site.isReady() && site.isActive() ? site.cluster().pickGateway(random) : user;
+        SimNode gateway = site.cluster().areGatewaysReady() && site.isActive()
+                ? site.cluster().pickGateway(random)
+                : user;
         write(held.site.cluster().pickGateway(random), LOCK, new Operation.Action.Release(held.id))
                 .compose(
                         reply -> reply.filter(released -> !released.isDecline()).isPresent()
@@ -154,14 +156,14 @@ final class SimHomeClient {
                         .ifPresent(committed -> run.report("key " + LOCK + ": a released lease has committed")));
     }
 
-    private static Future<Optional<WriteReply>> write(SimGateway gateway, Bytes key, Operation.Action action) {
+    private static Future<Optional<WriteReply>> write(SimNode gateway, Bytes key, Operation.Action action) {
         return gateway.submit(GatewayRequest.of(key, action))
                 .map(result ->
                         result instanceof GatewayResult.Done done ? Optional.of(done.reply()) : Optional.empty());
     }
 
     private Future<Optional<TransactionOutcome.Decided>> commit(
-            SimGateway gateway, List<Condition> conditions, TransactionRequest.Item... writes) {
+            SimNode gateway, List<Condition> conditions, TransactionRequest.Item... writes) {
         List<TransactionRequest.Item> items = new ArrayList<>(List.of(writes));
         items.add(new TransactionRequest.Item(LOCAL, new Operation.Action.Put(run.nextValue(), "", 0)));
         TransactionRequest request = new TransactionRequest(

@@ -1,59 +1,60 @@
 package io.trivet.simulation.site;
 
 import io.trivet.core.link.LinkRequest;
+import io.trivet.core.link.LinkRequestClient;
 import io.trivet.core.link.LinkTransport;
 import io.trivet.core.link.PullPage;
 import io.trivet.core.link.PullResponder;
 import io.trivet.core.link.SiteRecords;
 import io.trivet.core.sharing.SiteId;
 import io.trivet.fixture.SimScheduler;
-import io.trivet.simulation.model.SimCluster;
-import io.trivet.simulation.model.SimGateway;
+import io.trivet.simulation.node.NodeCluster;
+import io.trivet.simulation.node.SimNode;
+import io.trivet.transport.rpc.RpcException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** Carries the link requests of one run of a gateway, within its site and to the others. */
 final class SimLinkTransport implements LinkTransport {
     private static final int LINK_TIMEOUT_MILLIS = 200;
     private static final int PULL_TIMEOUT_MILLIS = 700;
 
+    /** RPC carries only the message of a failure. These are the messages of Java's own exceptions. */
+    private static final Pattern MESSAGE_OF_BUG = Pattern.compile("null|No value present|out of bounds|cannot be cast");
+
     private final SiteSimulation run;
     private final SimSite site;
-    private final SimCluster cluster;
-    private final SimGateway gateway;
+    private final NodeCluster cluster;
+    private final SimNode gateway;
     private final SimScheduler time;
+    private final LinkRequestClient leaders;
 
-    SimLinkTransport(SiteSimulation run, SimSite site, SimGateway gateway) {
+    SimLinkTransport(SiteSimulation run, SimSite site, SimNode gateway) {
         this.run = run;
         this.site = site;
         this.cluster = site.cluster();
         this.gateway = gateway;
         this.time = gateway.time();
+        this.leaders = gateway.linkRequests();
     }
 
     @Override
     public Future<PullPage> send(LinkRequest request) {
-        if (!gateway.isReady()) {
-            return Future.failedFuture("the gateway knows no leaders yet");
-        }
         Promise<PullPage> response = withTimeout(LINK_TIMEOUT_MILLIS);
-        int worker = gateway.knownLeader(request.partition());
-        cluster.call(
-                        gateway.address(),
-                        worker,
-                        time,
-                        process -> process.lane(request.partition())
-                                .handle(request)
-                                .onFailure(site::onFailure)
-                                .map(Optional::of)
-                                .otherwise(Optional.empty()))
-                .onSuccess(page -> {
-                    cluster.trace().add(() -> "w" + worker + " answers " + request + ": " + page);
-                    page.ifPresentOrElse(response::tryComplete, () -> response.tryFail("the request was refused"));
-                });
+        leaders.send(request)
+                .andThen(page -> cluster.trace().add(() -> gateway + " has sent " + request + ": " + page))
+                .onFailure(this::checkIsExpected)
+                .onComplete(response::tryComplete, response::tryFail);
         return response.future();
+    }
+
+    private void checkIsExpected(Throwable cause) {
+        if (cause instanceof RpcException.RemoteFailure
+                && MESSAGE_OF_BUG.matcher(cause.getMessage()).find()) {
+            run.report("internal error at a leader of " + site + ": " + cause.getMessage());
+        }
     }
 
     @Override
@@ -78,8 +79,8 @@ final class SimLinkTransport implements LinkTransport {
     }
 
     private void answer(SimSite source, PullResponder.Request request, Consumer<PullResponder.Response> respond) {
-        SimGateway answering = source.cluster().pickGateway(source.cluster().random());
-        if (answering.isReady()) {
+        SimNode answering = source.pickGateway();
+        if (answering.canRoute()) {
             PullResponder pulls = new PullResponder(
                     new SiteRecords(answering.gateway()::submit),
                     new SimLinkTransport(run, source, answering),

@@ -1,7 +1,10 @@
 package io.trivet.simulation.site;
 
 import io.trivet.core.Scheduler;
+import io.trivet.core.consensus.protocol.ConsensusListener;
+import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.link.LinkException;
 import io.trivet.core.link.LinkSettings;
@@ -12,32 +15,31 @@ import io.trivet.core.sharing.ProposedPlan;
 import io.trivet.core.sharing.SiteId;
 import io.trivet.core.sharing.SiteOffer;
 import io.trivet.core.sharing.SitePlan;
-import io.trivet.simulation.model.ReplicaConvergence;
-import io.trivet.simulation.model.SimCluster;
-import io.trivet.simulation.model.SimGateway;
-import io.trivet.simulation.model.SimNemesis;
-import io.trivet.simulation.model.SimWorker;
-import io.trivet.simulation.model.SimWorld;
+import io.trivet.simulation.node.NodeCluster;
+import io.trivet.simulation.node.NodeNemesis;
+import io.trivet.simulation.node.RandomController;
+import io.trivet.simulation.node.SimNode;
 import io.trivet.simulation.run.RunProfile;
 import io.trivet.simulation.run.SeededRandom;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** A linked site: a simulated cluster with its own faults, whose gateways run the real {@link SiteLinks}. */
-final class SimSite implements SimWorld.Site {
+final class SimSite implements ConsensusListener {
     static final int MAX_CLOCK_OFFSET = 400;
 
-    private static final int ELECTION_CHECK_MILLIS = 100;
     private static final int PLAN_PAUSES = 5;
 
     private final SiteSimulation run;
+    private final SeededRandom random;
     private final SiteId id;
     private final String identity;
     private final LinkSettings settings;
-    private final SimCluster cluster;
-    private final SimNemesis nemesis;
-    private final ReplicaConvergence leaders;
+    private final NodeCluster cluster;
+    private final NodeNemesis nemesis;
+    private final Optional<RandomController> controller;
 
     /** The newest plan that the operator has stored here. */
     private SitePlan plan = SitePlan.NONE;
@@ -55,25 +57,41 @@ final class SimSite implements SimWorld.Site {
                 random.pick(List.of(250, 100_000)),
                 random.pick(List.of(2, 100, 100)),
                 random.pick(List.of(500, 100_000)));
-        this.cluster = new SimCluster(
-                run.world().forSite(this, random.below(MAX_CLOCK_OFFSET)),
+        this.random = random;
+        this.cluster = new NodeCluster(
+                run.time(),
+                run.trace().named(toString()),
+                run.counters(),
                 random.fork(),
                 RunProfile.ofSite(random, replicated));
-        this.nemesis = new SimNemesis(cluster, random.fork());
-        this.leaders = new ReplicaConvergence(cluster);
-        cluster.trace().add(() -> cluster.profile() + " " + settings);
+        this.nemesis = new NodeNemesis(cluster, random.fork());
+        this.controller = Optional.of(new RandomController(cluster, random.fork()))
+                .filter(any -> !cluster.profile().hasRealControllers());
     }
 
     /** @param pullers how many gateways run the links at the same time */
     void start(int pullers) {
+        cluster.trace().add(settings::toString);
+        cluster.actAsSite(settings, this);
+        cluster.setClockError(random.below(MAX_CLOCK_OFFSET));
         cluster.start();
+        controller.ifPresent(RandomController::start);
         cluster.gateways().stream()
                 .limit(pullers)
                 .forEach(gateway -> gateway.runOnEachStart(() -> startLinks(gateway)));
-        electLeaders();
     }
 
-    private void startLinks(SimGateway gateway) {
+    void startFaults() {
+        nemesis.backUp();
+        nemesis.start();
+        controller.ifPresent(RandomController::keepChangingReplicas);
+    }
+
+    void stopFaults() {
+        nemesis.stop();
+    }
+
+    private void startLinks(SimNode gateway) {
         SiteRecords records = new SiteRecords(gateway.gateway()::submit);
         SiteLinks links = new SiteLinks(
                 records, new SimLinkTransport(run, this, gateway), gateway.time(), local(), settings, this::onFailure);
@@ -99,13 +117,13 @@ final class SimSite implements SimWorld.Site {
         }
     }
 
-    private void electLeaders() {
-        cluster.time().schedule(ELECTION_CHECK_MILLIS, this::electLeaders);
-        if (cluster.workers().stream()
-                .flatMap(worker -> worker.process().stream())
-                .anyMatch(process -> process.map().isPresent())) {
-            leaders.electMissingLeaders();
-        }
+    /** Whether all partitions follow a plan. Before that, the keys of this site are not shared. */
+    boolean isLinked() {
+        return cluster.areGatewaysReady()
+                && IntStream.range(0, cluster.profile().shape().partitions())
+                        .mapToObj(partition -> cluster.invariants().newestChosenRow(partition, PartitionMetadata.KEY))
+                        .noneMatch(metadata ->
+                                PartitionMetadata.of(metadata).sites().isEmpty());
     }
 
     /** Whether the site would report its first plan as active. Users must not write shared keys before that. */
@@ -113,13 +131,9 @@ final class SimSite implements SimWorld.Site {
         return active;
     }
 
-    boolean isReady() {
-        return cluster.gateways().stream().allMatch(SimGateway::isReady);
-    }
-
     /** The operator's command may fail, and is then repeated later. */
-    void apply(SitePlan newest, SimGateway gateway) {
-        if (plan.version() < newest.version() && gateway.isReady()) {
+    void apply(SitePlan newest, SimNode gateway) {
+        if (plan.version() < newest.version() && gateway.canRoute()) {
             gateway.time()
                     .deliver(() -> store(new SiteRecords(gateway.gateway()::submit), newest)
                             .onSuccess(stored -> {
@@ -138,28 +152,23 @@ final class SimSite implements SimWorld.Site {
                         : records.storeOffer(new SiteOffer(newest, ProposedPlan.NONE), stored.unchanged()));
     }
 
-    /** A leader has learned that the row is chosen. */
     @Override
-    public void onKnown(Bytes key, Row row) {
-        run.rows().onKnown(this, key, row);
+    public void onLearned(int partition, Ballot ballot, Bytes key, Optional<Row> row) {
+        row.ifPresent(known -> run.rows().onKnown(this, key, known));
     }
 
     @Override
-    public void onPurge(Bytes key, Row tombstone) {
+    public void onPurge(int partition, Ballot ballot, Bytes key, Row tombstone) {
         run.rows().onPurge(this, key, tombstone);
     }
 
-    /** A purge needs all replicas, and the simulation may never replace a retired worker. */
+    /** A purge needs all replicas, and the simulation may never replace a lost worker. */
     boolean canPurge() {
-        return cluster.workers().stream().noneMatch(SimWorker::isRetired);
+        return !cluster.hasLostWorker();
     }
 
-    /** Returns empty if the key was purged or never written. */
-    Optional<Row> chosenRow(Bytes key) {
-        return cluster.gateways()
-                .get(0)
-                .map()
-                .flatMap(map -> cluster.invariants().newestChosenRow(map.partitionOf(key.array()), key));
+    SimNode pickGateway() {
+        return cluster.pickGateway(random);
     }
 
     SiteId id() {
@@ -178,17 +187,12 @@ final class SimSite implements SimWorld.Site {
         return plan;
     }
 
-    @Override
-    public LinkSettings settings() {
+    LinkSettings settings() {
         return settings;
     }
 
-    SimCluster cluster() {
+    NodeCluster cluster() {
         return cluster;
-    }
-
-    SimNemesis nemesis() {
-        return nemesis;
     }
 
     @Override

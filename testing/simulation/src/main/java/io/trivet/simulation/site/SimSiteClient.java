@@ -9,7 +9,7 @@ import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.sharing.SharedRow;
 import io.trivet.core.sharing.SiteId;
 import io.trivet.core.sharing.VectorClock;
-import io.trivet.simulation.model.SimGateway;
+import io.trivet.simulation.node.SimNode;
 import io.trivet.simulation.run.SeededRandom;
 import io.vertx.core.Future;
 import java.util.Map;
@@ -66,16 +66,16 @@ final class SimSiteClient {
         SimSite site = token.filter(last -> kind == Kind.SETTLED_SESSION || random.oneIn(2))
                 .map(last -> run.site(last.site()))
                 .orElseGet(() -> random.pick(run.sites()));
-        SimGateway gateway = site.cluster().pickGateway(random);
+        SimNode gateway = site.cluster().pickGateway(random);
         Bytes key = random.pick(causal ? run.sessionKeys() : run.keysWithoutHome());
         GatewayRequest request = GatewayRequest.of(key, randomAction());
         Runnable proceed = () -> {
             if (awaited == number) {
                 awaited++;
-                run.world().time().schedule(1 + run.thinkMillis(random) / (causal ? 8 : 1), this::next);
+                run.time().schedule(1 + run.thinkMillis(random) / (causal ? 8 : 1), this::next);
             }
         };
-        run.world().time().schedule(GIVE_UP_MILLIS, proceed);
+        run.time().schedule(GIVE_UP_MILLIS, proceed);
         gateway.time()
                 .deliver(() -> send(site, gateway, request, () -> awaited == number)
                         .onFailure(site::onFailure)
@@ -95,11 +95,11 @@ final class SimSiteClient {
                 : new Operation.Action.Put(run.nextValue(), "", choice == 2 ? random.between(50, 600) : 0);
     }
 
-    private Future<?> send(SimSite site, SimGateway gateway, GatewayRequest request, BooleanSupplier stillAwaited) {
-        if (!gateway.isReady() || causal && (site.plan().version() == 0 || !site.isActive())) {
+    private Future<?> send(SimSite site, SimNode gateway, GatewayRequest request, BooleanSupplier stillAwaited) {
+        if (!gateway.canRoute() || causal && (site.plan().version() == 0 || !site.isActive())) {
             return Future.succeededFuture();
         }
-        run.world().counters().operations++;
+        run.counters().operations++;
         site.cluster().trace().add(() -> gateway + " gets " + request.key() + " " + request.action() + " " + token);
         Optional<SharedRowCheck.Write> write =
                 request.isRead() ? Optional.empty() : Optional.of(run.rows().beginWrite(site, request));
@@ -127,7 +127,7 @@ final class SimSiteClient {
 
     private void onServed(SimSite site, Bytes key, CausalRequest.Result result) {
         site.cluster().trace().add(() -> "answers a session for " + key + ": " + result);
-        run.world().counters().sessionMoves +=
+        run.counters().sessionMoves +=
                 token.filter(last -> !last.site().equals(site.id())).stream().count();
         token = result.token();
         if (result.result() instanceof GatewayResult.Done done) {

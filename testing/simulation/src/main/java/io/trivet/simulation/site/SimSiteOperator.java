@@ -43,8 +43,8 @@ final class SimSiteOperator {
     private void publish() {
         SitePlan next = plan().next(clusters, homes);
         plans.add(next);
-        run.world().counters().plans++;
-        run.world().trace().add(() -> "the operator writes " + next);
+        run.counters().plans++;
+        run.trace().add(() -> "the operator writes " + next);
         run.startNewSites(next);
         next.prefixes().stream()
                 .filter(prefix -> prefix.sharedIn() == next.version())
@@ -53,14 +53,14 @@ final class SimSiteOperator {
 
     /** Sites get a plan at different times, and may skip one. A removed site keeps running with its old plan. */
     private void apply() {
-        run.world().time().schedule(APPLY_MILLIS, this::apply);
+        run.time().schedule(APPLY_MILLIS, this::apply);
         run.sites().stream()
                 .filter(site -> run.isHealed() || random.oneIn(2))
                 .forEach(site -> site.apply(plan(), site.cluster().pickGateway(random)));
     }
 
     void changePlans(int meanMillis) {
-        run.world().time().schedule(random.below(2 * meanMillis), () -> {
+        run.time().schedule(random.below(2 * meanMillis), () -> {
             if (!run.isHealed()) {
                 change();
                 changePlans(meanMillis);

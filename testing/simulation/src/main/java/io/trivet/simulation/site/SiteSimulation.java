@@ -1,8 +1,8 @@
 package io.trivet.simulation.site;
 
+import ch.qos.logback.classic.spi.ILoggingEvent;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.link.PullResponder;
 import io.trivet.core.sharing.PartitionSharing;
@@ -10,12 +10,15 @@ import io.trivet.core.sharing.SharedRow;
 import io.trivet.core.sharing.SiteId;
 import io.trivet.core.sharing.SitePlan;
 import io.trivet.core.sharing.Version;
-import io.trivet.simulation.model.SimGateway;
-import io.trivet.simulation.model.SimWorld;
+import io.trivet.fixture.VirtualTime;
+import io.trivet.simulation.node.NodeLog;
+import io.trivet.simulation.node.SimNode;
+import io.trivet.simulation.run.LogCapture;
 import io.trivet.simulation.run.RunCounters;
 import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.RunProfile;
 import io.trivet.simulation.run.RunResult;
+import io.trivet.simulation.run.RunTrace;
 import io.trivet.simulation.run.SeededRandom;
 import io.trivet.simulation.world.SimNetwork;
 import java.util.ArrayList;
@@ -39,7 +42,9 @@ public final class SiteSimulation {
     private static final int POLL_MILLIS = 50;
 
     private final SeededRandom random;
-    private final SimWorld world;
+    private final VirtualTime time = new VirtualTime();
+    private final RunCounters counters = new RunCounters();
+    private final RunTrace trace;
     private final SimNetwork network;
     private final SharedRowCheck rows = new SharedRowCheck(this);
     private final SimSiteOperator operator;
@@ -55,9 +60,9 @@ public final class SiteSimulation {
 
     private SiteSimulation(long seed, RunOptions options) {
         this.random = new SeededRandom(seed);
-        this.world = SimWorld.of(options);
+        this.trace = new RunTrace(time, options.traced());
         this.network = new SimNetwork(
-                world.time(),
+                time,
                 random.fork(),
                 new RunProfile.Network(random.below(2) * 0.04, random.below(3) * 0.03, 0.03, random.between(2, 40)));
         this.operator = new SimSiteOperator(this, random.fork());
@@ -70,19 +75,24 @@ public final class SiteSimulation {
 
     public static RunResult run(long seed, RunOptions options) {
         SiteSimulation run = new SiteSimulation(seed, options);
-        Optional<String> violation = RunResult.catching(() -> run.run(20L * options.operations()));
-        RunCounters counters = run.world.counters();
-        counters.runs = 1;
-        counters.events = run.world.time().executed();
-        return new RunResult(
-                seed, "SITES", violation, counters, run.world.trace().lines(), counters.events);
+        Optional<String> violation =
+                LogCapture.during(() -> RunResult.catching(() -> run.run(20L * options.operations())), run::onLog);
+        run.counters.runs = 1;
+        run.counters.events = run.time.executed();
+        return new RunResult(seed, "SITES", violation, run.counters, run.trace.lines(), run.counters.events);
+    }
+
+    private void onLog(ILoggingEvent event) {
+        List<NodeLog> logs =
+                allSites.stream().map(site -> new NodeLog(site.cluster())).toList();
+        logs.stream().filter(NodeLog::isInTurn).findFirst().orElse(logs.get(0)).add(event);
     }
 
     private Optional<String> run(long faultMillis) {
         operator.start();
-        runUntil(START_LIMIT_MILLIS, () -> allSites.stream().allMatch(this::isLinked));
+        runUntil(START_LIMIT_MILLIS, () -> allSites.stream().allMatch(SimSite::isLinked));
         faulty = true;
-        allSites.forEach(site -> site.nemesis().start());
+        allSites.forEach(SimSite::startFaults);
         if (!random.oneIn(3)) {
             operator.changePlans(random.between(400, 2_000));
         }
@@ -96,18 +106,18 @@ public final class SiteSimulation {
         runUntil(faultMillis, () -> false);
         healed = true;
         network.heal();
-        allSites.forEach(site -> site.nemesis().stop());
+        allSites.forEach(SimSite::stopFaults);
         return settle();
     }
 
     private Optional<String> settle() {
-        long[] quietSince = {world.time().now(), rows.changes()};
+        long[] quietSince = {time.now(), rows.changes()};
         BooleanSupplier quiet = () -> {
             if (rows.changes() != quietSince[1] || difference().isPresent()) {
-                quietSince[0] = world.time().now();
+                quietSince[0] = time.now();
                 quietSince[1] = rows.changes();
             }
-            return world.time().now() - quietSince[0] >= QUIET_MILLIS;
+            return time.now() - quietSince[0] >= QUIET_MILLIS;
         };
         runUntil(SETTLE_LIMIT_MILLIS, quiet);
         return violation()
@@ -119,8 +129,9 @@ public final class SiteSimulation {
         for (Bytes key : keys()) {
             Map<SiteId, List<Version>> held = new TreeMap<>();
             for (SimSite site : sites()) {
-                Optional<Row> row =
-                        site.chosenRow(key).filter(any -> plan().prefixOf(key).isPresent());
+                Optional<Row> row = site.cluster()
+                        .newestChosenRow(key)
+                        .filter(any -> plan().prefixOf(key).isPresent());
                 if (row.filter(Row::isTombstone).isPresent() && canPurge(site, key)) {
                     return Optional.of("stuck: key " + key + " has a tombstone at " + site + " that is never purged");
                 }
@@ -143,9 +154,9 @@ public final class SiteSimulation {
     }
 
     private void runUntil(long maxMillis, BooleanSupplier done) {
-        long limit = world.time().now() + maxMillis;
-        while (world.time().now() < limit && violation().isEmpty() && !done.getAsBoolean()) {
-            world.time().runUntil(world.time().now() + POLL_MILLIS);
+        long limit = time.now() + maxMillis;
+        while (time.now() < limit && violation().isEmpty() && !done.getAsBoolean()) {
+            time.runUntil(time.now() + POLL_MILLIS);
         }
     }
 
@@ -157,7 +168,7 @@ public final class SiteSimulation {
     }
 
     void report(String message) {
-        world.trace().add(() -> "VIOLATION: " + message);
+        trace.add(() -> "VIOLATION: " + message);
         violation = violation.or(() -> Optional.of(message));
     }
 
@@ -165,7 +176,7 @@ public final class SiteSimulation {
 
     private void cutLinks(int meanMillis) {
         if (!healed) {
-            world.time().schedule(random.below(2 * meanMillis), () -> cutLinks(meanMillis));
+            time.schedule(random.below(2 * meanMillis), () -> cutLinks(meanMillis));
             network.cut(random.below(allSites.size()), random.below(allSites.size()));
             if (random.oneIn(3)) {
                 network.restoreLinks();
@@ -178,11 +189,11 @@ public final class SiteSimulation {
     }
 
     /** A node that freezes with a page in its hands merges it when the page is long outdated. */
-    void maybeFreeze(SimGateway puller, PullResponder.Response response) {
+    void maybeFreeze(SimNode puller, PullResponder.Response response) {
         boolean hasRows =
                 response.pages().values().stream().anyMatch(page -> !page.rows().isEmpty());
         if (freezes && faulty && !healed && hasRows && random.oneIn(25)) {
-            puller.time().pause(world.time().now() + random.between(200, 3_000));
+            puller.time().pause(time.now() + random.between(200, 3_000));
         }
     }
 
@@ -220,16 +231,6 @@ public final class SiteSimulation {
 
     long removals() {
         return allSites.size() - plan().sites().size();
-    }
-
-    /** Whether all partitions of the site follow a plan. Before that, its keys are not shared. */
-    private boolean isLinked(SimSite site) {
-        return site.isReady()
-                && IntStream.range(0, site.cluster().profile().shape().partitions())
-                        .mapToObj(partition ->
-                                site.cluster().invariants().newestChosenRow(partition, PartitionMetadata.KEY))
-                        .noneMatch(metadata ->
-                                PartitionMetadata.of(metadata).sites().isEmpty());
     }
 
     boolean isSettled() {
@@ -283,8 +284,16 @@ public final class SiteSimulation {
         return healed;
     }
 
-    SimWorld world() {
-        return world;
+    VirtualTime time() {
+        return time;
+    }
+
+    RunTrace trace() {
+        return trace;
+    }
+
+    RunCounters counters() {
+        return counters;
     }
 
     SharedRowCheck rows() {

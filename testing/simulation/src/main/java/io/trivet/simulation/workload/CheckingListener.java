@@ -11,7 +11,7 @@ import io.trivet.core.topology.PartitionConfig;
 import java.util.Optional;
 
 /** Passes the consensus events of one node to the invariants, the counters and the trace. */
-public class CheckingListener implements ConsensusListener {
+public final class CheckingListener implements ConsensusListener {
     private final TestedCluster cluster;
     private final Object node;
 

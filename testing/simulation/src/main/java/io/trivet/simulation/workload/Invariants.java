@@ -361,10 +361,6 @@ public final class Invariants {
         return Optional.ofNullable(maps.lastEntry()).map(Map.Entry::getValue);
     }
 
-    public boolean hasClusterVersion(int version) {
-        return !maps.isEmpty() && maps.lastEntry().getValue().clusterVersion() == version;
-    }
-
     private static String name(int partition, Bytes key) {
         return "p" + partition + "/" + (key.equals(PartitionMetadata.KEY) ? "watermark" : key);
     }

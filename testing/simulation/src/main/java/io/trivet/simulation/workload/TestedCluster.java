@@ -5,7 +5,6 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.sharing.SitePlan;
-import io.trivet.core.topology.ClusterMap;
 import io.trivet.fixture.VirtualTime;
 import io.trivet.simulation.history.CallHistory;
 import io.trivet.simulation.history.CallResult;
@@ -14,16 +13,13 @@ import io.trivet.simulation.history.HistoryViolation;
 import io.trivet.simulation.history.Linearizability;
 import io.trivet.simulation.run.RunCounters;
 import io.trivet.simulation.run.RunDigest;
-import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.RunProfile;
-import io.trivet.simulation.run.RunResult;
 import io.trivet.simulation.run.RunTrace;
 import io.trivet.simulation.run.SeededRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /** A simulated cluster as its clients see it, with the clock and the checkers of the run. */
 public abstract class TestedCluster {
@@ -67,9 +63,7 @@ public abstract class TestedCluster {
     /** Describes the nodes for the report of a stuck run. */
     public abstract String describe();
 
-    public ClientGateway pickGateway(SeededRandom random) {
-        return random.pick(gateways());
-    }
+    public abstract ClientGateway pickGateway(SeededRandom random);
 
     public void startClients(SeededRandom random) {
         int clients = profile.load().clients();
@@ -138,24 +132,6 @@ public abstract class TestedCluster {
         while (time.now() < limit && invariants.violation().isEmpty() && !done.getAsBoolean()) {
             runUntil(time.now() + profile.times().pollMillis(), () -> false);
         }
-    }
-
-    /** Runs the steps, which return a violation if they find one. */
-    public RunResult run(long seed, String kind, RunOptions options, Supplier<Optional<String>> steps) {
-        if (options.digested()) {
-            digest.enable();
-        }
-        Optional<String> violation = RunResult.catching(steps);
-        counters.runs = 1;
-        counters.events = time.executed();
-        return new RunResult(seed, kind, violation, counters, trace.lines(), digest.finish(violation.isPresent()));
-    }
-
-    public void countMap(ClusterMap newest) {
-        counters.maps++;
-        counters.configs = newest.partitions().stream()
-                .mapToLong(each -> each.config().epoch())
-                .sum();
     }
 
     public void heal() {

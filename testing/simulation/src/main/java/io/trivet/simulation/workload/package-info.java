@@ -1,2 +1,2 @@
-/** The clients and the checks that all simulated clusters share. */
+/** The clients and the checks of a simulated cluster. */
 package io.trivet.simulation.workload;

@@ -22,9 +22,6 @@ public final class SimNodeRow {
     /** The highest cluster version of all saved maps. */
     public int clusterVersion;
 
-    /** Stands for a table of the next release, which only that release understands. */
-    public boolean usesNewTable;
-
     public SimNodeRow(UUID identity) {
         this.identity = identity;
     }
@@ -42,7 +39,6 @@ public final class SimNodeRow {
         copy.seenLineages.putAll(seenLineages);
         copy.map = map;
         copy.clusterVersion = clusterVersion;
-        copy.usesNewTable = usesNewTable;
         return copy;
     }
 }

@@ -1,4 +1,4 @@
-package io.trivet.simulation.workload;
+package io.trivet.simulation.node;
 
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapBuilder;
@@ -7,79 +7,57 @@ import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.simulation.run.SeededRandom;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
 /** Starts, completes, aborts and redirects replica changes at random. The real planner makes far fewer changes. */
-public final class RandomPlanner {
-    private final TestedCluster cluster;
-    private final Workers workers;
+final class RandomPlanner {
+    private final NodeCluster cluster;
     private final SeededRandom random;
-    private final Map<Integer, Integer> syncedEpochs = new TreeMap<>();
     private long nextChange;
 
-    /** The planner's knowledge of the workers, by their numbers. */
-    public interface Workers {
-        boolean isUp(int number);
-
-        /** Whether the worker has lost its database for good. */
-        boolean isRetired(int number);
-
-        /** Returns a worker that waits for the map's next number. */
-        Optional<WorkerInfo> newWorker(ClusterMap map);
-    }
-
-    public RandomPlanner(TestedCluster cluster, Workers workers, SeededRandom random) {
+    RandomPlanner(NodeCluster cluster, SeededRandom random) {
         this.cluster = cluster;
-        this.workers = workers;
         this.random = random;
     }
 
-    public static WorkerInfo activeWorker(int number, UUID identity, String name) {
-        return new WorkerInfo(number, identity, name, 0, 0, WorkerInfo.State.ACTIVE, "", "");
-    }
-
-    public void onSynced(int partition, int epoch) {
-        syncedEpochs.merge(partition, epoch, Math::max);
-    }
-
     /** All partitions start on the map voters. */
-    public ClusterMap firstMap(List<WorkerInfo> all, PartitionConfig mapVoters) {
-        WorkerSet voters = mapVoters.voters();
+    ClusterMap firstMap() {
+        List<WorkerInfo> all = cluster.workers().stream()
+                .map(node -> describe(node, node.index()))
+                .toList();
+        WorkerSet voters = WorkerSet.of(
+                IntStream.range(0, cluster.profile().shape().replicas()).toArray());
+        PartitionConfig config = PartitionConfig.of(0, voters);
         List<ClusterMap.Assignment> partitions = IntStream.range(
                         0, cluster.profile().shape().partitions())
-                .mapToObj(p -> new ClusterMap.Assignment(PartitionConfig.of(0, voters), voters.get(p % voters.size())))
+                .mapToObj(p -> new ClusterMap.Assignment(config, voters.get(p % voters.size())))
                 .toList();
         UUID id = new UUID(random.nextLong(), random.nextLong());
-        return ClusterMap.initial(id, voters.size(), all, partitions, mapVoters);
+        return ClusterMap.initial(id, voters.size(), all, partitions, config);
     }
 
-    /** @param firstPartition {@link ClusterMap#MAP_PARTITION} if the map voters may change too, and otherwise 0 */
-    public Optional<ClusterMap> plan(ClusterMap map, int firstPartition) {
+    private static WorkerInfo describe(SimNode node, int number) {
+        return new WorkerInfo(number, node.identity(), node.toString(), 0, 0, WorkerInfo.State.ACTIVE, "", "");
+    }
+
+    Optional<ClusterMap> plan(ClusterMap map) {
         ClusterMapBuilder change = map.nextVersion();
-        boolean changed = workers.newWorker(map).map(change::worker).isPresent();
-        for (int p = firstPartition; p < map.partitions().size(); p++) {
+        Optional<SimNode> newWorker = cluster.workers().stream()
+                .filter(node -> node.number().isEmpty())
+                .findFirst();
+        newWorker.ifPresent(node -> change.worker(describe(node, map.nextWorkerNumber())));
+        boolean changed = newWorker.isPresent();
+        for (int p = 0; p < map.partitions().size(); p++) {
             Optional<PartitionConfig> next = nextConfig(map, p, map.config(p));
             if (next.isPresent()) {
                 changed = true;
-                apply(change, p, next.get());
+                WorkerSet replicas = next.get().replicas();
+                change.partition(p, next.get(), replicas.get(random.below(replicas.size())));
             }
         }
         return changed ? Optional.of(change.build()) : Optional.empty();
-    }
-
-    private void apply(ClusterMapBuilder change, int partition, PartitionConfig config) {
-        if (partition == ClusterMap.MAP_PARTITION) {
-            change.mapVoters(config);
-        } else {
-            change.partition(
-                    partition,
-                    config,
-                    config.replicas().get(random.below(config.replicas().size())));
-        }
     }
 
     private Optional<PartitionConfig> nextConfig(ClusterMap map, int partition, PartitionConfig config) {
@@ -96,7 +74,7 @@ public final class RandomPlanner {
     }
 
     private Optional<PartitionConfig> finish(ClusterMap map, int partition, PartitionConfig config) {
-        if (syncedEpochs.getOrDefault(partition, -1) == config.epoch()) {
+        if (cluster.invariants().isSynced(partition, config.epoch())) {
             return Optional.of(config.completeChange());
         }
         if (cluster.isHealed() && waitsForRetiredWorker(config)) {
@@ -113,7 +91,7 @@ public final class RandomPlanner {
 
     /** Such a change never completes and blocks anti-entropy meanwhile. The real planner detects this too. */
     private boolean waitsForRetiredWorker(PartitionConfig config) {
-        return config.joiningReplicas().stream().anyMatch(workers::isRetired);
+        return config.joiningReplicas().stream().anyMatch(this::isRetired);
     }
 
     /** Usually replaces one voter that is down by a worker that is up. Sometimes replaces two, or changes the size. */
@@ -124,7 +102,7 @@ public final class RandomPlanner {
             WorkerSet taken = target.union(config.replicas());
             int[] others = map.workers().stream()
                     .mapToInt(WorkerInfo::number)
-                    .filter(number -> !taken.contains(number) && !workers.isRetired(number))
+                    .filter(number -> !taken.contains(number) && !isRetired(number))
                     .toArray();
             boolean out = target.size() > 3 || !random.oneIn(8);
             boolean in = others.length > 0 && (target.size() < 3 || !random.oneIn(8));
@@ -143,10 +121,19 @@ public final class RandomPlanner {
         int maxTries = random.oneIn(3) ? 0 : 4;
         for (int tries = 0; tries < maxTries; tries++) {
             int number = numbers[random.below(numbers.length)];
-            if (workers.isUp(number) == up) {
+            if (isUp(number) == up) {
                 return number;
             }
         }
         return numbers[random.below(numbers.length)];
+    }
+
+    private boolean isUp(int number) {
+        return cluster.worker(number).filter(node -> node.process().isReady()).isPresent();
+    }
+
+    /** Whether the worker has lost its database for good. */
+    private boolean isRetired(int number) {
+        return cluster.worker(number).isEmpty();
     }
 }

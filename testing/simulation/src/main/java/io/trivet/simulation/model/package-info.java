@@ -1,2 +1,0 @@
-/** Small models of the nodes, for the runs with upgrades and with linked sites. */
-package io.trivet.simulation.model;
