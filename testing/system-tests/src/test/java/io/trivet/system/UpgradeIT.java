@@ -18,7 +18,6 @@ import io.vertx.pgclient.PgConnection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,7 +59,7 @@ class UpgradeIT {
                     new UnretriedCalls(fixture.loop().vertx(), HttpAccess.PLAIN),
                     Installation.CURRENT,
                     Installation.next(directory),
-                    List.of(load),
+                    load,
                     line -> fixture.log("%s", line));
             fixture.writeThroughEveryNode();
             cluster.nodes().forEach(load::start);

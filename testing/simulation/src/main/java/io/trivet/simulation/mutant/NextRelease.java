@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Turns an installation into a made-up later release, for the tests of upgrades. That release has a new table and a new
- * column. From cluster version 5 on, it fills the table, and adds a field to each row and to the cluster map.
+ * column. From cluster version 6 on, it fills the table, and adds a field to each row and to the cluster map.
  */
 public final class NextRelease {
     public static final String NAME = "99.0.0";
@@ -21,16 +21,16 @@ public final class NextRelease {
 
     private static final SourcePatch PATCH = in("Release")
             .replace("Release.class.getPackage().getImplementationVersion()", '"' + NAME + '"')
-            .replace(", 3, 4)", ", 4, 5)")
+            .replace(", 5, 5)", ", 5, 6)")
             .andIn("DatabaseSchema")
             .insertAfter(
-                    "script(\"schema-3.sql\")",
+                    "script(\"schema.sql\")",
                     ", \"create table " + NEW_TABLE + " (version int primary key);"
                             + " alter table rows add column origin text not null default '';\"")
             .andIn("SaveClusterStateStatement")
             .insertAfter(
                     "Fence.WRITE_GUARD +",
-                    "\", t as (insert into " + NEW_TABLE + " select $10::int from f where $10::int > 4"
+                    "\", t as (insert into " + NEW_TABLE + " select $10::int from f where $10::int > 5"
                             + " on conflict do nothing)\" +")
             // The compiler has copied the statement into this class.
             .andIn("LaneConnector")
@@ -38,12 +38,12 @@ public final class NextRelease {
             .andIn("ClusterMapCodec")
             .insertAfter(
                     "out.writeVarint(header.clusterVersion());",
-                    "if (header.clusterVersion() > 4) out.writeString(\"new field\");")
-            .insertBefore("return new ClusterMap.Header(", "if (clusterVersion > 4) in.readString();")
+                    "if (header.clusterVersion() > 5) out.writeString(\"new field\");")
+            .insertBefore("return new ClusterMap.Header(", "if (clusterVersion > 5) in.readString();")
             .andIn("LaneReplicas")
             .insertAfter(
                     "map = Optional.of(newer);",
-                    "if (newer.clusterVersion() > 4) io.trivet.core.data.RowCodec.next = true;")
+                    "if (newer.clusterVersion() > 5) io.trivet.core.data.RowCodec.next = true;")
             .andIn("RowCodec")
             .insertBefore("private RowCodec()", "public static volatile boolean next;")
             .insertAfter(

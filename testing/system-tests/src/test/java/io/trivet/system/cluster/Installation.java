@@ -21,34 +21,6 @@ public record Installation(Path directory) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-    /** Long enough to restore a million keys. */
-    private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(8);
-
-    /** Release 1.2.0. */
-    private static final String RELEASED_COMMIT = "20af0c5b";
-
-    private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(15);
-
-    /** Builds the last release from the history of this repository, unless an earlier run has built it. */
-    public static Installation released() throws IOException {
-        Path tree = Path.of("target", "release-" + RELEASED_COMMIT).toAbsolutePath();
-        if (!Files.exists(tree.resolve("built"))) {
-            String build = """
-                    set -e; git -C "$1" archive -o "$3/sources.tar" "$2"; cd "$3"; tar -xf sources.tar
-                    ./mvnw -B -q -pl deploy/distribution -am package -Dmaven.test.skip; touch built""";
-            new HostShell(Map.of(), BUILD_TIMEOUT)
-                    .run(
-                            "sh",
-                            "-c",
-                            build,
-                            "-",
-                            TestRun.ROOT.toString(),
-                            RELEASED_COMMIT,
-                            Files.createDirectories(tree).toString());
-        }
-        return new Installation(tree.resolve(TestRun.ROOT.relativize(TestRun.INSTALLATION)));
-    }
-
     /** Turns a copy of the current build into the {@link NextRelease}. Call this after a cluster has started. */
     public static Installation next(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(CURRENT.directory)) {
@@ -62,11 +34,6 @@ public record Installation(Path directory) {
         FileTrees.delete(directory.resolve("lib/cache"));
         Files.createFile(directory.resolve("lib/cache"));
         return new Installation(directory);
-    }
-
-    /** The first use of the launcher creates its class archive, which is slow under load. */
-    public void createClassArchive() {
-        new HostShell(Map.of(), TIMEOUT).tryRun(List.of(command(), "local", "--version"));
     }
 
     /** Stops the node with SIGTERM if it runs, starts it with this build, and waits until it is ready. */
@@ -85,7 +52,7 @@ public record Installation(Path directory) {
             environment.put(
                     "TRIVET_CACERT", cluster.data().resolve("certs/ca.crt").toString());
         });
-        return new HostShell(environment, COMMAND_TIMEOUT)
+        return new HostShell(environment, TIMEOUT)
                 .run(Stream.concat(Stream.of(command()), Stream.of(arguments)).toList())
                 .replaceFirst("Picked up JAVA_TOOL_OPTIONS: .*\n", "");
     }

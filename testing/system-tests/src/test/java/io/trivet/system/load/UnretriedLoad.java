@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  * Writes keys and reads them back, and never retries. So a single failed request or dropped connection fails the load.
  * Each node has one client that keeps its connection, and one that makes a full TLS handshake for each write.
  */
-public final class UnretriedLoad implements NodeLoad {
+public final class UnretriedLoad {
     static final String KEY_PREFIX = "shop/";
     public static final String VALUE_PREFIX = "confidential-";
 
@@ -44,21 +44,13 @@ public final class UnretriedLoad implements NodeLoad {
     private final List<Client> clients = new ArrayList<>();
     private final MeasuredTimes times = new MeasuredTimes();
     private final AtomicInteger connections = new AtomicInteger();
-    private final int slowdown;
     private volatile HttpAccess access;
 
     public UnretriedLoad(ClientEventLoop loop, HttpAccess access) {
-        this(loop, access, 1);
-    }
-
-    /** @param slowdown multiplies the pauses, to leave processor time for other loads */
-    public UnretriedLoad(ClientEventLoop loop, HttpAccess access, int slowdown) {
-        this.slowdown = slowdown;
         this.loop = loop;
         this.access = access;
     }
 
-    @Override
     public void start(NodeUnderTest node) {
         Client kept = new Client(node, "kept-" + clients.size(), KEPT_PAUSE_MILLIS);
         Client fresh = new Client(node, "fresh-" + clients.size(), FRESH_PAUSE_MILLIS);
@@ -78,7 +70,7 @@ public final class UnretriedLoad implements NodeLoad {
                 .eventually(http::close);
     }
 
-    @Override
+    /** Waits for the requests that are in flight at this node. */
     public void stop(NodeUnderTest node) {
         clients.stream().filter(client -> client.node.equals(node)).forEach(client -> {
             client.running = false;
@@ -92,7 +84,7 @@ public final class UnretriedLoad implements NodeLoad {
         awaitServed();
     }
 
-    @Override
+    /** Waits until every client has completed requests that started after this call. */
     public void awaitServed() {
         Map<String, Integer> before = writesByKey();
         TimedWait.until("waiting for the clients", TIMEOUT, () -> {
@@ -137,7 +129,7 @@ public final class UnretriedLoad implements NodeLoad {
         Client(NodeUnderTest node, String name, long pauseMillis) {
             this.node = node;
             this.key = KEY_PREFIX + name;
-            this.pauseMillis = pauseMillis * slowdown;
+            this.pauseMillis = pauseMillis;
         }
 
         Future<Void> repeat(Supplier<Future<?>> step) {

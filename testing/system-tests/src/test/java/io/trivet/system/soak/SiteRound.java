@@ -16,7 +16,6 @@ import io.trivet.system.consul.SessionLoad;
 import io.trivet.system.sites.SiteUnderTest;
 import io.trivet.system.support.ProgressLog;
 import io.trivet.system.support.TimedWait;
-import io.trivet.system.upgrade.GroupedKeys;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -101,7 +100,6 @@ public final class SiteRound implements AutoCloseable {
                 TimedCalls.ofTransactions(site.client()),
                 TimedCalls.ofLists(site.client()),
                 TimedCalls.ofSnapshots(site.client()));
-        assertTrue(GroupedKeys.hasGroups(site), "The site has no groups.");
         // Each round has another group, so the groups meet different leaders.
         folders = Stream.of("@group-" + round + "/", "folder/")
                 .map(name -> new FolderLoad(site, loop, PREFIX + name))

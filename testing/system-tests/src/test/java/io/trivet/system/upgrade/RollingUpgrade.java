@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.system.cluster.Installation;
 import io.trivet.system.cluster.LocalTestCluster;
 import io.trivet.system.cluster.NodeUnderTest;
-import io.trivet.system.load.NodeLoad;
+import io.trivet.system.load.UnretriedLoad;
 import io.trivet.system.support.TimedWait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +23,7 @@ public record RollingUpgrade(
         UnretriedCalls operator,
         Installation previous,
         Installation next,
-        List<NodeLoad> loads,
+        UnretriedLoad load,
         Consumer<String> log) {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -37,15 +37,15 @@ public record RollingUpgrade(
 
     private void install(Installation release, NodeUnderTest node) {
         release.restart(cluster, node.name());
-        loads.forEach(load -> load.start(node));
-        loads.forEach(NodeLoad::awaitServed);
+        load.start(node);
+        load.awaitServed();
         log.accept(node.name() + " runs the " + (release == next ? "next" : "previous") + " release.");
     }
 
     /** The node's clients stop first, as a load balancer would make them. A 409 asks the operator to try again. */
     private NodeUnderTest leave(String name) {
         NodeUnderTest node = cluster.node(name);
-        loads.forEach(load -> load.stop(node));
+        load.stop(node);
         TimedWait.until(
                 "waiting until " + name + " may leave",
                 TIMEOUT,
@@ -63,7 +63,7 @@ public record RollingUpgrade(
         awaitStatus("run 'trivet upgrade finalize'");
         trivet("upgrade", "finalize");
         awaitStatus("The cluster has version " + version + ".");
-        loads.forEach(NodeLoad::awaitServed);
+        load.awaitServed();
         log.accept("The upgrade is finalized.");
     }
 
@@ -101,7 +101,7 @@ public record RollingUpgrade(
         return previous.trivet(cluster, "w3", arguments);
     }
 
-    public static void assertFails(String text, Executable command) {
+    private static void assertFails(String text, Executable command) {
         String output = assertThrows(AssertionError.class, command).getMessage();
         assertTrue(output.contains(text), output);
     }
