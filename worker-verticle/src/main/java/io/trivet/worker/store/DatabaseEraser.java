@@ -37,10 +37,8 @@ public final class DatabaseEraser {
                 select map_version, map || '' from node into kept.map_version, kept.map;
               exception when internal_error then null;
               end;
-              truncate fences, node, lives, partitions, log, checkpoints, rows, written_keys, unsettled;
-              if to_regclass('partition_copies') is not null then
-                truncate partition_copies;
-              end if;
+              truncate fences, node, lives, partitions, partition_copies, log, checkpoints, rows, written_keys,
+                unsettled;
               drop sequence positions cascade;
               create sequence positions;
               alter table written_keys alter column position set default nextval('positions');

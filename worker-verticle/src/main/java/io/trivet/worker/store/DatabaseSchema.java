@@ -22,8 +22,7 @@ final class DatabaseSchema {
      * A further script may add tables, functions, triggers, and columns with defaults. The previous release must still
      * work on the result, because an operator can go back to it. The {@link DatabaseEraser} can make it run twice.
      */
-    private static final List<String> SCRIPTS =
-            List.of(script("schema.sql"), script("schema-2.sql"), script("schema-3.sql"));
+    private static final List<String> SCRIPTS = List.of(script("schema.sql"));
 
     private static final String FIRST_ROW =
             "insert into node (timeline) values (" + PromotedDatabaseCheck.TIMELINE + ");";
@@ -42,10 +41,14 @@ final class DatabaseSchema {
                         : create(connection, schema, "create schema \"" + schema + "\""));
     }
 
+    /** Changes nothing, and returns the number of scripts that have run. */
+    static Future<Integer> checkUnlessEmpty(PgConnection connection) {
+        return hasTables(connection).compose(exists -> exists ? check(connection) : Future.succeededFuture(0));
+    }
+
     /** The caller must hold the ownership lock. */
     static Future<Void> checkAndMigrate(PgConnection connection, String schema) {
-        return hasTables(connection)
-                .compose(exists -> exists ? check(connection) : Future.succeededFuture(0))
+        return checkUnlessEmpty(connection)
                 .compose(version -> version < SCRIPTS.size()
                         ? create(connection, schema, migrationFrom(version))
                         : Future.succeededFuture());
@@ -98,10 +101,11 @@ final class DatabaseSchema {
                 .map(DatabaseSchema::nodeRow)
                 .map(node -> {
                     int clusterVersion = node.getInteger("cluster_version");
-                    if (!Release.OWN.fits(clusterVersion)) {
+                    String release = node.getString("release");
+                    // Trivet 1 has other tables, even in a database that has never stored a cluster version.
+                    if (!Release.OWN.fits(clusterVersion) || Release.isTrivet1(release)) {
                         throw new StoreException(
-                                Kind.OTHER_RELEASE,
-                                Release.OWN.explainMisfit("this node", clusterVersion, node.getString("release")));
+                                Kind.OTHER_RELEASE, Release.OWN.explainMisfit("this node", clusterVersion, release));
                     }
                     return node.getInteger("schema_version");
                 });

@@ -42,7 +42,7 @@ final class ListIndex {
     /** The build waits for all older transactions, but blocks no read or write. */
     private static final String WAIT_LONG = "set lock_timeout = '1h'";
 
-    /** The condition keeps the planner from using this index for other statements, also those of older releases. */
+    /** The condition keeps the planner from using this index for other statements. */
     private static final String CREATE = """
             create index concurrently rows_by_key_unused on rows ((partition %% %d), key, partition)
             with (deduplicate_items = off) where partition + 1 > 0""";

@@ -44,7 +44,10 @@ final class UpsertStatement implements FencedStatement {
               on conflict (partition) do update set
                 fill = excluded.fill, promised = excluded.promised, session = excluded.session,
                 epoch = excluded.epoch, voters = excluded.voters, next = excluded.next
-              returning 1
+              returning partition, content_of(partitions) as content
+            ), copies as (
+              insert into partition_copies select partition, content from m
+              on conflict (partition) do update set content = excluded.content
             )""";
 
     private static final String RESULT = """

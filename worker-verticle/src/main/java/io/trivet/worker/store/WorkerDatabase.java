@@ -83,7 +83,9 @@ public final class WorkerDatabase {
                 .onSuccess(checked -> warn(checked.unsafeSettings()))
                 .compose(checked -> PostgresServerCheck.warnWithoutChecksums(connection))
                 .compose(checked -> DatabaseSchema.createSchemaIfMissing(connection, settings.schema()))
-                .compose(created -> OldSessionTerminator.seizeLock(connection))
+                // A release that does not fit must not end the sessions of a running worker.
+                .compose(created -> DatabaseSchema.checkUnlessEmpty(connection))
+                .compose(fitting -> OldSessionTerminator.seizeLock(connection))
                 .compose(
                         locked -> OldSessionTerminator.terminateSessions(connection, OldSessionTerminator.LABEL_PREFIX))
                 .compose(ended -> DatabaseSchema.checkAndMigrate(connection, settings.schema()))

@@ -49,6 +49,15 @@ create table partitions (
   next int[]
 ) with (fillfactor = 50, vacuum_truncate = off);
 
+-- Repeats the table "partitions" on other pages; see LostPageCheck.java.
+create table partition_copies (
+  partition int primary key,
+  content text not null
+) with (fillfactor = 50, vacuum_truncate = off);
+
+create function content_of(p partitions) returns text language sql stable
+  as $$ select row(p.partition, p.fill, p.promised, p.session, p.epoch, p.voters, p.next)::text $$;
+
 -- One row for each key; a null value is a tombstone. state has the whole row except its value; see RowColumns.java. The
 -- other columns repeat the fields that SQL needs. due_at is a value's expiry, or the time of a tombstone's last change.
 -- It is 0 while the row has an intent. Unless due_at changes, an update touches no index while its page has room.
@@ -68,8 +77,8 @@ create table rows (
 
 create index rows_due on rows (partition, fill, due_at, key) where due_at is not null;
 
--- Compressing values costs more than it saves. The state is read with every row, so it stays inline.
-alter table rows alter column value set storage external, alter column state set storage main;
+-- Compressing costs more than it saves, also for a large state with a history, because each write replaces it.
+alter table rows alter column value set storage external, alter column state set storage external;
 
 -- The keys of each recent statement, in one record; see UnsettledKeys.java. A null key stands for all keys of its
 -- partition, and a negative partition for no key.
@@ -113,11 +122,13 @@ alter table rows
   alter column key set statistics 5;
 
 -- The newest rows of frequently written keys, until they are moved into the table "rows"; see RowLog.java. Each commit
--- appends at most one record, which is numbered with the lane's commit count.
+-- appends at most one record, which is numbered with the lane's commit count. previous is the record that the same
+-- connection has appended before.
 create table log (
   lane int not null,
   record bigint not null,
   content bytea not null,
+  previous bigint not null,
   primary key (lane, record)
 ) with (toast_tuple_target = 8160, vacuum_truncate = off, toast.vacuum_truncate = off);
 
@@ -132,14 +143,19 @@ create table checkpoints (
 -- Finds the given rows that are not newer than the stored rows. Returns four numbers for each: its position, then the
 -- stored row's ballot, step and digest. The function is stable, so it sees the table as it was before the calling
 -- statement. Few upserts need this query; inlined, it would add setup cost to all of them.
+-- "offset 0" forces one lookup for each key. After a drain, the statistics describe an empty table, and the planner
+-- would read all rows for each call.
 create function passed_over(partitions int[], fills int[], keys bytea[], ballots bigint[], steps bigint[])
 returns bigint[] language sql stable as $$
   select array_agg(v.value order by i.at, v.place)
   from unnest($1::int[], $2::int[], $3::bytea[], $4::bigint[], $5::bigint[]) with ordinality
-      as i(partition, fill, key, ballot, step, at)
-    join rows o using (partition, fill, key),
+      as i(partition, fill, key, ballot, step, at),
+    lateral (
+      select r.ballot, r.step, r.digest from rows r
+      where (r.partition, r.fill, r.key) = (i.partition, i.fill, i.key) and (r.ballot, r.step) >= (i.ballot, i.step)
+      offset 0
+    ) o,
     unnest(array[i.at, o.ballot, o.step, o.digest]) with ordinality as v(value, place)
-  where (o.ballot, o.step) >= (i.ballot, i.step)
 $$;
 
 create function readable(bytes bytea) returns text language plpgsql immutable strict parallel safe as $$
@@ -175,3 +191,141 @@ where r.fill = coalesce(p.fill, 0) and r.key <> ''::bytea;
 comment on view entries is 'All keys that this Trivet worker stores. The value is null if it is not text.';
 comment on table rows is 'The data of this Trivet worker. Never edit it: other replicas would not see the change.';
 comment on table log is 'The newest writes of this Trivet worker. Never edit it: confirmed writes would be lost.';
+
+-- The rest detects and confines damage; see "Damage" in docs/internals/storage.md.
+
+create function damaged(reason text) returns boolean language plpgsql as $$
+begin
+  raise data_corrupted using message = reason;
+end
+$$;
+
+-- The remaining functions are slow. A worker calls them only after it has met damage.
+
+-- The worker then builds a new index; see ListIndex.java.
+create function discard_list_index(index_name text) returns boolean language plpgsql as $$
+begin
+  execute format('alter index if exists %I rename to rows_by_key_unused', index_name);
+  return true;
+end
+$$;
+
+-- Raises the error again, unless it is about the table "rows" or its TOAST table. Every translation names the relation.
+create function require_row_damage(error text) returns boolean language sql as $$
+  select case
+    when error ~ format('(%s|%s|%s)\M', pg_relation_filepath(c.oid), pg_relation_filepath(t.oid), t.relname) then true
+    else damaged(error) end
+  from pg_class c join pg_class t on t.oid = c.reltoastrelid where c.oid = 'rows'::regclass
+$$;
+
+-- Returns a stub with the stamp zero in place of an unreadable row. The stub keeps the digest if that is readable.
+-- The column "version" carries the xmin of the row, or zero if that is unreadable.
+create function row_or_stub(p int, f int, k bytea, whole boolean)
+returns setof rows language plpgsql stable rows 1 as $$
+declare
+  r rows;
+begin
+  select p, f, k, (random() * 9e18)::bigint, '', 0 into r.partition, r.fill, r.key, r.digest, r.state, r.version;
+  select ballot, step, digest, due_at, case when value is not null then ''::bytea end, xmin::text
+  into strict r.ballot, r.step, r.digest, r.due_at, r.value, r.version
+  from rows where (partition, fill, key) = (p, f, k) and case when (partition, fill, key) = (p, f, k) then true end;
+  if whole then
+    select state || '', value || '' into r.state, r.value
+    from rows where (partition, fill, key, digest) = (p, f, k, r.digest);
+  end if;
+  return next r;
+exception
+  when no_data_found then return;
+  when data_corrupted or too_many_rows then
+    perform require_row_damage(sqlerrm) where sqlstate = 'XX001';
+    select 0, 0, null, '' into r.ballot, r.step, r.due_at, r.value;
+    return next r;
+end
+$$;
+
+create function has_row_between(p int, f int, low bytea, below bytea)
+returns boolean language plpgsql stable as $$
+begin
+  perform from rows where (partition, fill) = (p, f) and key >= low and key < below
+    and case when (partition, fill) = (p, f) and key >= low then true end order by key limit 1;
+  return found;
+exception when data_corrupted then
+  return require_row_damage(sqlerrm);
+end
+$$;
+
+-- The index tests a key before PostgreSQL reads its row. So a bisection finds the key of a row on an unreadable page.
+create function first_key(p int, f int, low bytea) returns bytea language plpgsql stable as $$
+declare
+  k bytea := '';
+  higher bytea;
+begin
+  return (select key from rows where (partition, fill) = (p, f) and key >= low
+    and case when (partition, fill) = (p, f) and key >= low then true end order by key limit 1);
+exception when data_corrupted then
+  for place in 0..1024 loop
+    if has_row_between(p, f, low, k || '\x00'::bytea) then
+      return k;
+    end if;
+    k := k || '\x00'::bytea;
+    for digit in reverse 7..0 loop
+      higher := set_bit(k, 8 * place + digit, 1);
+      k := case when has_row_between(p, f, low, higher) then k else higher end;
+    end loop;
+  end loop;
+  raise;
+end
+$$;
+
+-- Ends with the first stub. Once the rows have reached max_bytes, the further rows lack their state and value.
+create function rows_until_stub(p int, f int, low bytea, max_rows int, max_bytes bigint)
+returns setof rows language plpgsql stable as $$
+declare
+  r rows;
+begin
+  while max_rows > 0 and r.ballot is distinct from 0 loop
+    low := first_key(p, f, low);
+    exit when low is null;
+    for r in select * from row_or_stub(p, f, low, max_bytes > 0) loop
+      return next r;
+      max_rows := max_rows - 1;
+      max_bytes := max_bytes - octet_length(r.state) - coalesce(octet_length(r.value), 0);
+    end loop;
+    low := low || '\x00'::bytea;
+  end loop;
+end
+$$;
+
+-- Upserts the row n, after it has deleted a stored row with n.damaged_xmin. Returns null if it has stored n.
+-- Otherwise it returns the ballot, step and digest of the row that stays, or zeros if that row is unreadable.
+create function store_row(n record) returns bigint[] language plpgsql as $$
+begin
+  -- After a lost page, the index may lead to the row of another key. That row moves out of the way.
+  with d as (
+    delete from rows where (partition, fill, key) = (n.partition, n.fill, n.key)
+      and (xmin::text::bigint = n.damaged_xmin or (partition, fill, key) <> (n.partition, n.fill, n.key))
+    returning *
+  )
+  insert into rows select * from d where (partition, fill, key) <> (n.partition, n.fill, n.key);
+
+  -- An old page may have brought back a second row of the key. The newer row stays.
+  delete from rows where ctid = any (array(
+    select ctid from rows where (partition, fill, key) = (n.partition, n.fill, n.key)
+      and case when (partition, fill, key) = (n.partition, n.fill, n.key) then true end
+    group by ctid, ballot, step order by ballot desc, step desc offset 1));
+
+  insert into rows
+  values (n.partition, n.fill, n.ballot, n.step, n.version, n.digest, n.due_at, n.key, n.state, n.value)
+  on conflict (partition, fill, key) do update set
+    ballot = n.ballot, step = n.step, version = n.version, digest = n.digest, due_at = n.due_at, state = n.state,
+    value = n.value
+  where (n.ballot, n.step) > (rows.ballot, rows.step);
+  return (select array[ballot, step, digest] from row_or_stub(n.partition, n.fill, n.key, false) where not found);
+exception when data_corrupted then
+  -- A readable or absent row must not stay, because it would hide a confirmed row of the log.
+  if not exists (select from row_or_stub(n.partition, n.fill, n.key, true) where ballot = 0) then
+    raise;
+  end if;
+  return array[0, 0, 0];
+end
+$$;

@@ -295,15 +295,9 @@ class DamagedDatabaseIT {
     }
 
     @Test
-    void promisesOfAnOlderReleaseAndOtherLanesAreNotDamage() {
-        database.sql(
-                database.session(),
-                "drop table partition_copies; drop trigger copy on partitions; update node set schema_version = 2");
+    void theFencesOfOtherLanesAreNotDamage() {
+        await(store.commit(Write.acceptorState(P, promised(2), false)));
         database.start(3, StoreSettings.DEFAULT).connect();
-        database.sql(
-                database.session(),
-                "set session_replication_role = replica; update partitions set promised = "
-                        + promised(2).promised().bits());
         start();
 
         assertEquals(Map.of(P, promised(2)), await(store.recover()));

@@ -76,11 +76,11 @@ class LongTransactionIT {
     @Test
     void checkpointsAndRecoverySkipDeletedRecords() {
         countCommits(1_022);
-        database.sql("insert into log select 0, n, repeat('x', 4000)::bytea from generate_series(1, 1000) as n");
+        database.sql("insert into log select 0, n, repeat('x', 4000)::bytea, 0 from generate_series(1, 1000) as n");
         LogTable log = new LogTable(0, session::preparedQuery);
         await(log.deleteUpTo(1_000));
         assertReadsFewPages("log", () -> {
-            database.sql(session, "insert into log values (0, 1001, '')");
+            database.sql(session, "insert into log values (0, 1001, '', 0)");
             await(log.deleteUpTo(1_001));
         });
 

@@ -210,23 +210,11 @@ class WorkerDatabaseIT {
     }
 
     @Test
-    void runsOnlyTheMissingScripts() {
-        await(database.start().connect().commit(write(P, entry("a", 1, 2, "new"))));
-        database.sql("update node set schema_version = 1");
-        database.sql("drop function passed_over");
-
-        await(database.start().connect().commit(write(P, entry("a", 1, 1, "old"))));
-
-        assertEquals("new", database.sql("select value from entries").get(0).getString(0));
-    }
-
-    @Test
     void acceptsTheAdditionsOfALaterRelease() {
         database.start();
         database.sql("update node set schema_version = 1000");
-        for (String table : List.of(
-                "node", "lives", "fences", "partitions", "rows", "written_keys", "unsettled", "log", "checkpoints")) {
-            database.sql("alter table " + table + " add column added int not null default 0");
+        for (var table : database.sql("select tablename::text from pg_tables where schemaname = 'public'")) {
+            database.sql("alter table " + table.getString(0) + " add column added int not null default 0");
         }
         await(database.start().connect().commit(write(P, entry("a", 1, 1, "v"))));
         assertEquals(List.of("a"), database.keys());
@@ -235,9 +223,10 @@ class WorkerDatabaseIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"1000, 7.0.0, cannot be undone", "2, 1.2.0, trivet upgrade finalize"})
-    void rejectsAnotherClusterVersionAndChangesNothing(int version, String release, String advice) {
-        await(database.start().connect().commit(write(P, entry("a", 1, 1, "v"))));
+    @CsvSource({"1000, 7.0.0, cannot be undone", "4, 1.3.0, into a new cluster", "0, 1.3.0, into a new cluster"})
+    void rejectsAnotherReleaseAndLeavesItsWorkerRunning(int version, String release, String advice) {
+        EventLoopStore running = database.start().connect();
+        await(running.commit(write(P, entry("a", 1, 1, "v"))));
         database.sql("update node set cluster_version = %d, release = '%s'".formatted(version, release));
         String state = "select node::text || fences::text from node, fences";
         String before = database.sql(state).get(0).getString(0);
@@ -245,10 +234,11 @@ class WorkerDatabaseIT {
         StoreException failure = StoreTestLoop.failure(database.starting());
 
         assertEquals(Kind.OTHER_RELEASE, failure.kind());
-        assertTrue(failure.getMessage().contains("Install Trivet " + release), failure.getMessage());
+        assertTrue(failure.getMessage().contains("Trivet " + release), failure.getMessage());
         assertTrue(failure.getMessage().contains(advice), failure.getMessage());
         assertEquals(before, database.sql(state).get(0).getString(0));
         assertEquals(List.of("a"), database.keys());
+        await(running.checkFence());
     }
 
     @Test
