@@ -41,16 +41,17 @@ final class HeartbeatFilter {
         }
         // Either node may have missed a finalization, and the cluster version never falls.
         int version = Math.max(versionOf(known), versionOf(sender.cluster()));
+        boolean senderIsTooOld = sender.release().highest() < own.lowest();
         if (!own.fits(version)) {
-            boolean certain = version > own.highest() || ++olderHeartbeats >= MAX_OLDER_HEARTBEATS;
+            boolean certain = version > own.highest() || senderIsTooOld || ++olderHeartbeats >= MAX_OLDER_HEARTBEATS;
             if (certain && sender.release().fits(version)) {
                 exit.accept(
                         own.explainMisfit("this node", version, sender.release().name()));
             }
             return false;
         }
-        if (!sender.release().fits(version)) {
-            logRefusal(sender, version);
+        if (senderIsTooOld || !sender.release().fits(version)) {
+            logRefusal(sender, Math.max(version, own.lowest()));
             return false;
         }
         if (version != Release.NO_CLUSTER) {

@@ -15,9 +15,9 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class HeartbeatFilterTest {
-    private static final Release FIRST = new Release("1.0.0", 1, 1);
-    private static final Release SECOND = new Release("1.1.0", 1, 2);
-    private static final Release THIRD = new Release("1.2.0", 2, 3);
+    private static final Release FIRST = new Release("2.0.0", 1, 1);
+    private static final Release SECOND = new Release("2.1.0", 1, 2);
+    private static final Release THIRD = new Release("2.2.0", 2, 3);
     private static final ClusterMap MAP = FixedValues.withClusterVersion(1, MembershipSamples.map(1));
 
     private final List<String> exits = new ArrayList<>();
@@ -46,9 +46,9 @@ class HeartbeatFilterTest {
     void aNodeThatHasMissedTheFinalizationExits() {
         assertFalse(admits(FIRST, 1, SECOND, 2));
         assertEquals(
-                List.of("this node runs Trivet 1.0.0 (cluster version 1), but the cluster has version 2 and runs"
-                        + " Trivet 1.1.0. No data was changed. A finalized upgrade cannot be undone."
-                        + " Install Trivet 1.1.0 on that node."),
+                List.of("this node runs Trivet 2.0.0 (cluster version 1), but the cluster has version 2 and runs"
+                        + " Trivet 2.1.0. No data was changed. A finalized upgrade cannot be undone."
+                        + " Install Trivet 2.1.0 on that node."),
                 exits);
     }
 
@@ -60,6 +60,20 @@ class HeartbeatFilterTest {
             assertFalse(filter.admits(new Heartbeat.Header("w1", SECOND, Optional.of(Heartbeat.Cluster.of(MAP)))));
         }
         assertTrue(exits.get(0).contains("Upgrade one release at a time"), exits::toString);
+    }
+
+    /** Otherwise the node might bootstrap a second cluster meanwhile, and then stay. */
+    @Test
+    void aNodeExitsAtOnceIfItSharesNoVersionWithTheCluster() {
+        assertFalse(admits(THIRD, Release.NO_CLUSTER, FIRST, 1));
+        assertEquals(1, exits.size());
+    }
+
+    @Test
+    void releasesWithoutACommonVersionNeverBootstrapTogether() {
+        HeartbeatFilter filter = new HeartbeatFilter(THIRD, Optional::empty, exits::add);
+        assertFalse(filter.admits(new Heartbeat.Header("w1", FIRST, Optional.empty())));
+        assertEquals(List.of(), exits);
     }
 
     @Test

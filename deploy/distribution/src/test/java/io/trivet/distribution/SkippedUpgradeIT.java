@@ -3,10 +3,7 @@ package io.trivet.distribution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.core.topology.ClusterMap;
-import io.trivet.core.topology.ClusterMapCodec;
 import io.trivet.core.upgrade.Release;
-import io.trivet.fixture.FixedValues;
 import io.trivet.fixture.Waits;
 import io.trivet.settings.Configuration;
 import io.trivet.transport.cluster.ClusterConnection;
@@ -16,24 +13,26 @@ import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.HeartbeatCodec;
 import io.trivet.transport.rpc.ClusterNetwork;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.pgclient.PgConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A worker exits and changes no data if the cluster version is below those of its release (U3). */
+/** A worker exits and changes no data if it meets a cluster or a database of Trivet 1 (U3). */
 class SkippedUpgradeIT extends VertxRunFixture {
     private static final long HEARTBEAT_MILLIS = 100;
     private static final String STATE =
             "select string_agg(node::text || fences::text, '' order by lane) from node, fences";
 
     private final Vertx vertx = Vertx.vertx();
+    private final Set<String> heardByTrivet1 = ConcurrentHashMap.newKeySet();
 
     @AfterEach
     void closeVertx() {
@@ -44,15 +43,16 @@ class SkippedUpgradeIT extends VertxRunFixture {
     void aWorkerRefusesTheVersionFromAnotherNodeAndFromItsDatabase() throws Exception {
         ClusterConnection controller = connectAsController();
         try {
-            long timer = vertx.setPeriodic(HEARTBEAT_MILLIS, tick -> announceSecondVersion(controller));
-            assertWorkerExits("1.2.0");
+            long timer = vertx.setPeriodic(HEARTBEAT_MILLIS, tick -> announceTrivet1(controller));
+            assertWorkerExits("1.3.0");
             assertEquals("true", query("select (map is null and cluster_version = 0)::text from node"));
             vertx.cancelTimer(timer);
 
-            query("update node set cluster_version = 2, release = '1.1.0' returning release");
+            query("update node set cluster_version = 3, release = '1.2.0' returning release");
             String before = query(STATE);
-            assertWorkerExits("1.1.0");
+            assertWorkerExits("1.2.0");
             assertEquals(before, query(STATE));
+            assertEquals(Set.of("c1"), heardByTrivet1);
         } finally {
             Waits.await("leaving the cluster", LIMIT, controller.stop());
         }
@@ -63,16 +63,18 @@ class SkippedUpgradeIT extends VertxRunFixture {
         settings.fieldNames().retainAll(List.of("CLUSTER_PORT", "SEED_NODES"));
         Configuration configuration = Configuration.read(settings, Map.of(), List.of(ClusterSettings.GROUP));
         ClusterConnection connection = new ClusterConnection(vertx, "c1", ClusterSettings.read(configuration));
+        connection.subscribe(
+                EventBusAddresses.HEARTBEATS_OF_TRIVET_1,
+                Runnable::run,
+                body -> heardByTrivet1.add(HeartbeatCodec.decodeHeader(body).name()));
         Waits.await("starting the cluster", LIMIT, connection.start(new IdleListener()));
         return connection;
     }
 
-    private static void announceSecondVersion(ClusterConnection controller) {
-        ClusterMap map = FixedValues.withClusterVersion(2, FixedValues.FIRST_MAP);
-        Heartbeat.Header header =
-                new Heartbeat.Header("c1", new Release("1.2.0", 2, 3), Optional.of(Heartbeat.Cluster.of(map)));
-        controller.publish(EventBusAddresses.MAPS, Buffer.buffer(ClusterMapCodec.encodeUpdate(map)));
-        controller.publish(EventBusAddresses.HEARTBEATS, HeartbeatCodec.encode(header));
+    private static void announceTrivet1(ClusterConnection controller) {
+        Heartbeat.Header header = new Heartbeat.Header(
+                "c1", new Release("1.3.0", 3, 4), Optional.of(new Heartbeat.Cluster(new UUID(1, 3), 4)));
+        controller.publish(EventBusAddresses.HEARTBEATS_OF_TRIVET_1, HeartbeatCodec.encode(header));
     }
 
     private void assertWorkerExits(String clusterRelease) throws Exception {
@@ -80,9 +82,9 @@ class SkippedUpgradeIT extends VertxRunFixture {
         Process worker = processes.get(processes.size() - 1);
         assertTrue(worker.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS), this::logs);
         assertEquals(3, worker.exitValue(), this::logs);
-        String reason = "but the cluster has version 2 and runs Trivet " + clusterRelease + ". No data was changed.";
+        String reason = "belongs to Trivet " + clusterRelease + ", which cannot be upgraded. No data was changed.";
         assertTrue(log("w1").contains(reason), this::logs);
-        assertTrue(log("w1").contains("run 'trivet upgrade finalize'"), this::logs);
+        assertTrue(log("w1").contains("restore that backup into a new cluster"), this::logs);
     }
 
     private String query(String sql) {

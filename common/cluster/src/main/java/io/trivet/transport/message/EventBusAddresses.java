@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
  *
  * <table>
  * <caption>Addresses</caption>
- * <tr><td>{@code trivet.heartbeats}</td><td>published: {@link Heartbeat}</td></tr>
+ * <tr><td>{@code trivet.heartbeats2}</td><td>published: {@link Heartbeat}</td></tr>
  * <tr><td>{@code trivet.greetings}</td><td>published: the port of each node's event bus</td></tr>
  * <tr><td>{@code seeds.CLUSTER_NAME}</td><td>published to the seed nodes: the same greeting</td></tr>
  * <tr><td>{@code trivet.maps}</td><td>published: chosen cluster maps, whole or as diffs</td></tr>
@@ -25,9 +25,12 @@ import java.util.random.RandomGenerator;
  * <p>Each start of a node is a new session, so a node never receives a message that was sent to an earlier process.
  */
 public final class EventBusAddresses {
-    public static final String HEARTBEATS = "trivet.heartbeats";
+    public static final String HEARTBEATS = "trivet.heartbeats2";
     public static final String MAPS = "trivet.maps";
     public static final String GREETINGS = "trivet.greetings";
+
+    /** Nodes only listen here. A starting node of Trivet 1 would exit if it heard of a later cluster version. */
+    public static final String HEARTBEATS_OF_TRIVET_1 = "trivet.heartbeats";
 
     /** The cluster's name follows. A copy of a cluster has the same id and seed nodes, but must not be admitted. */
     public static final String SEED_GREETINGS_PREFIX = "seeds.";
