@@ -95,7 +95,7 @@
                 <data>
                   <type>directory</type>
                   <src>${tree}</src>
-                  <excludes>**/bin/trivet,**/sbin/*</excludes>
+                  <excludes>**/bin/trivet</excludes>
                   <mapper>
                     <type>perm</type>
                     <filemode>644</filemode>
@@ -105,7 +105,7 @@
                 <data>
                   <type>directory</type>
                   <src>${tree}</src>
-                  <includes>**/bin/trivet,**/sbin/*</includes>
+                  <includes>**/bin/trivet</includes>
                   <mapper>
                     <type>perm</type>
                     <filemode>755</filemode>
@@ -153,7 +153,6 @@
                 <delete file="${home}/THIRD-PARTY"/>
                 <move file="${home}/NOTICE" todir="${doc}"/>
                 <gzip src="../../CHANGELOG.md" destfile="${doc}/changelog.gz"/>
-                <copy file="debian/trivet-prepare-database" todir="${tree}/usr/sbin"/>
                 <copy file="debian/completion" tofile="${tree}/usr/share/bash-completion/completions/trivet"/>
                 <copy file="debian/lintian-overrides" tofile="${tree}/usr/share/lintian/overrides/trivet"/>
               </target>

@@ -36,7 +36,15 @@ public final class ClusterResource extends CustomResource<ObjectNode, ClusterRes
         return getSpec() == null;
     }
 
+    /** Asks the stored status, because the answer is needed before any change, and also while no worker responds. */
+    boolean runsTrivet1() {
+        return getStatus() != null && String.valueOf(getStatus().version()).startsWith("1.");
+    }
+
+    /** A cluster of Trivet 1 stays paused, because no pod with a newer image could join it. */
     DesiredCluster desired() {
-        return new DesiredCluster(getMetadata().getName(), getMetadata().getNamespace(), getSpec());
+        ObjectNode spec =
+                runsTrivet1() && !hasOversizedSpec() ? getSpec().deepCopy().put("paused", true) : getSpec();
+        return new DesiredCluster(getMetadata().getName(), getMetadata().getNamespace(), spec);
     }
 }

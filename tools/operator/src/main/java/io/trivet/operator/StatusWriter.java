@@ -138,6 +138,11 @@ final class StatusWriter {
 
     private List<String> problemsOf(ObservedCluster seen, Step step) {
         List<String> problems = new ArrayList<>();
+        if (resource.runsTrivet1()) {
+            problems.add("The operator has paused this cluster, because Trivet 1 cannot be upgraded. Its nodes keep"
+                    + " running. Make a backup with the old release, and restore it into a new cluster."
+                    + " See 'Move from Trivet 1' in docs/how-to/upgrade.md.");
+        }
         seen.report()
                 .flatMap(ClusterReport::outage)
                 .ifPresent(outage -> problems.add(

@@ -1,6 +1,8 @@
 package io.trivet.operator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -15,8 +17,9 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the condition Degraded for a cluster whose worker demo-0 reports one fact. */
 final class StatusWriterTest {
-    private static Condition degraded(String fact, Object value) {
-        ClusterResource resource = new ClusterResource();
+    private final ClusterResource resource = new ClusterResource();
+
+    private Condition degraded(String fact, Object value) {
         resource.setMetadata(
                 new ObjectMetaBuilder().withName("demo").withNamespace("shop").build());
         resource.setSpec(TestResources.demo("{}").spec().deepCopy());
@@ -46,6 +49,17 @@ final class StatusWriterTest {
                 "demo-0 reports a damaged replica. Refill it."
                         + " On Kubernetes, a refill has other steps; see docs/how-to/kubernetes.md.",
                 degraded.getMessage());
+    }
+
+    @Test
+    void aClusterOfTrivet1IsPaused() {
+        resource.setStatus(new ClusterResource.Status(1L, 3, "3/3", "", "1.3.0", null, "", List.of()));
+        assertTrue(degraded("disk", "low").getMessage().contains("restore it into a new cluster"));
+        assertTrue(resource.desired().isPaused());
+
+        resource.setStatus(new ClusterResource.Status(1L, 3, "3/3", "", "2.1.0", null, "", List.of()));
+        assertEquals("False", degraded("disk", "low").getStatus());
+        assertFalse(resource.desired().isPaused());
     }
 
     @Test

@@ -9,7 +9,7 @@ package io.trivet.operator.plan;
 public record Step(Action action, int target, String reason, String message) {
     public static final Step DONE = done("The cluster matches its spec.");
     public static final Step PAUSED =
-            new Step(Action.NONE, 0, "Paused", "The operator changes nothing, because spec.paused is true.");
+            new Step(Action.NONE, 0, "Paused", "The operator changes nothing, because the cluster is paused.");
 
     public enum Action {
         NONE,
