@@ -346,7 +346,6 @@ paths:
           headers:
             ETag: { $ref: '#/components/headers/SnapshotETag' }
         '400': { $ref: '#/components/responses/Malformed' }
-        '409': { $ref: '#/components/responses/NotFinalized' }
         '413': { $ref: '#/components/responses/TooLarge' }
         '503': { $ref: '#/components/responses/NotDone' }
     delete:
@@ -378,7 +377,6 @@ paths:
                   deleted: { type: integer }
                   next: { $ref: '#/components/schemas/Next' }
         '400': { $ref: '#/components/responses/Malformed' }
-        '409': { $ref: '#/components/responses/NotFinalized' }
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/Unknown' }
   /v1/count:
@@ -414,7 +412,6 @@ paths:
                   bytes: { type: integer, format: int64, description: The size of these keys and their values }
                   next: { $ref: '#/components/schemas/Next' }
         '400': { $ref: '#/components/responses/Malformed' }
-        '409': { $ref: '#/components/responses/NotFinalized' }
         '503': { $ref: '#/components/responses/NotDone' }
   /v1/history/{key}:
     parameters:
@@ -447,7 +444,6 @@ paths:
             application/json:
               schema: { $ref: '#/components/schemas/ErasedHistory' }
         '400': { $ref: '#/components/responses/Malformed' }
-        '409': { $ref: '#/components/responses/NotFinalized' }
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/Unknown' }
   /v1/undo:
@@ -495,7 +491,6 @@ paths:
           content:
             application/json:
               schema: { $ref: '#/components/schemas/HistoryRules' }
-        '409': { $ref: '#/components/responses/NotFinalized' }
         '503': { $ref: '#/components/responses/NotDone' }
     put:
       tags: [history]
@@ -1176,7 +1171,7 @@ paths:
                         url: { type: string }
                         id: { type: string }
                   leaders: { type: array, items: { type: string } }
-                  groups: { type: boolean, description: Whether the cluster has groups; absent means false }
+                  groups: { type: boolean, description: Always true; keys with the same `@` folder share a partition }
               example:
                 nodes: [{ name: w1, url: 'http://10.0.0.1:8000', id: 5f1c0e7a9b3d2c41 }]
                 leaders: [w1, w1]
@@ -1556,7 +1551,6 @@ paths:
       responses:
         '200': { $ref: '#/components/responses/ScrubStep' }
         '400': { $ref: '#/components/responses/Malformed' }
-        '409': { $ref: '#/components/responses/NotFinalized' }
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
   /v1/scrub/resolve:
@@ -1573,7 +1567,6 @@ paths:
       responses:
         '200': { $ref: '#/components/responses/ScrubStep' }
         '400': { $ref: '#/components/responses/Malformed' }
-        '409': { $ref: '#/components/responses/NotFinalized' }
         '503': { $ref: '#/components/responses/NotDone' }
         '504': { $ref: '#/components/responses/CommandOutcomeUnknown' }
   /rebalance:
@@ -2506,16 +2499,6 @@ components:
               partitions_done: { type: integer }
               partitions: { type: integer }
               next: { type: string, description: Absent after the last step }
-    NotFinalized:
-      description: The feature needs `trivet upgrade finalize`. A node of release 1.2 sends it for scrubs and histories.
-      content:
-        application/problem+json:
-          schema: { $ref: '#/components/schemas/Problem' }
-          example:
-            type: urn:trivet:problem:upgrade-not-finalized
-            title: Upgrade not finalized
-            status: 409
-            detail: The cluster cannot serve this request yet. Nothing was changed. Run 'trivet upgrade finalize'.
     TooLarge:
       description: The request body or the snapshot is too large. Nothing was changed.
       content:
@@ -2689,7 +2672,7 @@ components:
         history_bytes:
           type: object
           additionalProperties: { type: integer }
-          description: With `deleted=true`, the size of the history of each key that has one. It needs cluster version 4.
+          description: With `deleted=true`, the size of the history of each key that has one.
         folders: { type: array, items: { type: string }, description: Absent if the page has no folder }
         next: { $ref: '#/components/schemas/Next' }
     KeyItem:
@@ -2770,7 +2753,7 @@ components:
       required: [id, writes]
       properties:
         id: { type: string, format: uuid }
-        writes: { type: integer, description: 'The number of keys that it has changed. Before cluster version 4, deletes of absent keys counted too.' }
+        writes: { type: integer, description: The number of keys that it has changed }
     ErasedHistory:
       type: object
       properties:
@@ -3247,11 +3230,7 @@ components:
         answered_by: { type: string }
         active_controller: { type: string, description: The controller that currently manages the cluster map }
         cluster_version: { type: integer, description: Selects the formats that the nodes write }
-        groups:
-          type: boolean
-          description: >-
-            Whether keys with the same `@` folder share a partition. It is false or absent if the cluster was
-            bootstrapped before release 1.3. To get groups, restore a backup into a new cluster.
+        groups: { type: boolean, description: Always true; keys with the same `@` folder share a partition }
         upgrade:
           type: object
           description: Present while a node supports a higher cluster version
