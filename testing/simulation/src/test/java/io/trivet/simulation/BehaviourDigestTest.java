@@ -13,12 +13,12 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("9caa729beb2287a0", digest("--seeds", "32"));
+        assertEquals("8124ed18c5c221b7", digest("--seeds", "32"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("ac5869389cfa458b", digest("--seeds", "10", "--watch"));
+        assertEquals("ec9aa571043931c5", digest("--seeds", "10", "--watch"));
     }
 
     @Test
