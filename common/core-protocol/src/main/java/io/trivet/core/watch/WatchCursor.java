@@ -28,7 +28,7 @@ public record WatchCursor(int clusterTag, int partitions, Map<Integer, WatchPosi
 
     private static final byte FORMAT = 3;
 
-    /** The format, the tag, the number of partitions, the first partition of the id, and the number of its positions. */
+    /** The format, the tag, the number of partitions, the first partition, and the number of positions. */
     private static final int HEADER_BYTES = 1 + 4 * Integer.BYTES;
 
     private static final int POSITION_BYTES = 2 * Long.BYTES;
