@@ -54,7 +54,7 @@ final class SimulateCommandIT {
     @Test
     void replaysAViolationWithAFilteredTrace() {
         // This bug shows late in a run, so the log of the nodes' start is only a small part of the trace.
-        String mutant = "F6: a restamp is abandoned halfway";
+        String mutant = "finish-every-write: a restamp is abandoned halfway";
         run("--mutant", mutant);
         String seed = lines().get(0).replaceAll("caught after +(\\d+) seeds.*", "$1");
         assertEquals(1, run("--seed", seed, "--mutant", mutant));

@@ -9,49 +9,49 @@ import java.util.List;
 final class BackupMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
-                    "B1: the check ignores changes",
+                    "check-after-the-moment: the check ignores changes",
                     in("BackupSession").replace("changed = !outdated.isEmpty()", "changed = false")),
             Mutant.of(
-                    "B1: the check does not confirm the leadership",
+                    "check-after-the-moment: the check does not confirm the leadership",
                     in("BackupSession")
                             .replace("changed ? Future.succeededFuture()", "true ? Future.succeededFuture()")),
             Mutant.of(
-                    "B1: a backup survives a cache invalidation",
+                    "check-after-the-moment: a backup survives a cache invalidation",
                     Scenario.BACKUP_OF_INTERRUPTED_LEADER,
                     in("Leader").replace("observers().clear(); confirmation.failAll();", "confirmation.failAll();")),
             Mutant.of(
-                    "B2: a key is noted only when its row is chosen",
+                    "note-sent-and-chosen-rows: a key is noted only when its row is chosen",
                     Scenario.UNCHOSEN_ROW_IN_BACKUP_PAGE,
                     in("BackupSession").remove("note(key, row.state().variableBytes());")),
             Mutant.of(
-                    "B2: a key is noted only when its row is sent",
+                    "note-sent-and-chosen-rows: a key is noted only when its row is sent",
                     in("BackupSession").remove("note(key, chosen.state().variableBytes());")),
             Mutant.of(
-                    "B3: the start does not note dirty keys",
+                    "back-up-only-when-verified: the start does not note dirty keys",
                     in("BackupSession").remove("cache.dirtyKeys().forEach(this::noteDirty);")),
             Mutant.of(
-                    "B3: a leader starts before it is verified",
+                    "back-up-only-when-verified: a leader starts before it is verified",
                     Scenario.BACKUP_OF_OWN_ORPHAN,
                     in("BackupRequestHandler").remove("!leader.leadership().isVerified() ||")),
             Mutant.of(
-                    "B4: the keys of a lost response are forgotten",
+                    "keep-notes-until-confirmed: the keys of a lost response are forgotten",
                     in("OutdatedKeys").replace("number < takenBy", "false")),
             Mutant.of(
-                    "B4: a late start takes over a copy",
+                    "keep-notes-until-confirmed: a late start takes over a copy",
                     Scenario.LATE_BACKUP_START,
                     in("BackupRequestHandler").remove("&& known.startedBy() == request.startedBy()")),
             Mutant.of(
-                    "D6: a backup leaves out the disputed keys",
+                    "copy-with-a-witness: a backup leaves out the disputed keys",
                     in("BackupSession").replace("covers(key) ? cache.load(key)", "false ? cache.load(key)")),
             Mutant.of(
-                    "a write ignores the fencing floor",
+                    "fencing-numbers-only-rise: a write ignores the fencing floor",
                     in("WriteBatchApplier")
                             .replace("Math.max(state.fencingNumber(), fencingFloor)", "state.fencingNumber()")),
             Mutant.of(
-                    "the fencing floor is raised during a ballot renewal",
+                    "quorum-promises-first: the fencing floor is raised during a ballot renewal",
                     in("Leadership").remove("&& runningWork.hasTasks()")),
             Mutant.of(
-                    "a purge forgets the fencing floor",
+                    "fencing-numbers-only-rise: a purge forgets the fencing floor",
                     in("PartitionMetadata").replace("highestStamp), fencingFloor,", "highestStamp), 0,")));
 
     private BackupMutants() {}

@@ -9,18 +9,18 @@ import java.util.List;
 final class DiskMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
-                    "full disks: a leader refuses before it looks up the id",
+                    "look-up-before-refusing: a leader refuses before it looks up the id",
                     Scenario.RETRY_ON_FULL_DISKS,
                     in("WriteBatchApplier")
                             .insertAfter(
                                     "decidedById.isPresent()",
                                     "&& !GrowthRule.refuses(disks, operation.action(), state, false)")),
             Mutant.of(
-                    "full disks: a leader refuses without a confirmation",
+                    "confirm-before-refusing: a leader refuses without a confirmation",
                     Scenario.RETRY_ON_FULL_DISKS,
                     in("KeyBatch").remove("&& rejected.reason() != Reason.DISK_FULL")),
             Mutant.of(
-                    "full disks: a gateway refuses while an attempt is open",
+                    "refuse-only-without-open-attempt: a gateway refuses while an attempt is open",
                     Scenario.OPEN_ATTEMPT_ON_FULL_DISKS,
                     in("OperationDriver")
                             .replace(

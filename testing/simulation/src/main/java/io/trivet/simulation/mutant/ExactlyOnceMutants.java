@@ -9,10 +9,10 @@ import java.util.List;
 final class ExactlyOnceMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
-                    "F2, F4: the decline of a retry is not recorded",
+                    "record-duplicate-declines: the decline of a retry is not recorded",
                     in("WriteBatchApplier").replace("if (!mayBeDuplicate)", "if (true)")),
             Mutant.of(
-                    "F3: ids are looked up only for retries",
+                    "check-every-attempt: ids are looked up only for retries",
                     in("WriteBatchApplier")
                             .insertAfter("idempotency.check(", "mayBeDuplicate,")
                             .andIn("IdempotencyCheck")
@@ -20,7 +20,7 @@ final class ExactlyOnceMutants {
                             .insertBefore("earlier.isPresent()", "mayBeDuplicate &&")
                             .insertBefore("!operation.id().isAbove(", "mayBeDuplicate &&")),
             Mutant.of(
-                    "F5: a decline is returned before its batch is chosen",
+                    "reply-after-chosen: a decline is returned before its batch is chosen",
                     Scenario.DECLINE_IN_UNCHOSEN_BATCH,
                     in("KeyBatch")
                             .insertAfter("class KeyBatch {", "KeyContext context;")
@@ -31,7 +31,13 @@ final class ExactlyOnceMutants {
                                 context.confirmation().request().onSuccess(confirmed -> pending.respond(d));
                             }""")),
             Mutant.of(
-                    "R7: a recorded decline raises the version",
+                    "reply-after-chosen: a write is confirmed before it is chosen",
+                    in("KeyBatch").insertAfter("respondIfRejected(pending);", """
+                            if (pending.outcome() instanceof OperationOutcome.Done d && !d.reply().isDecline()) {
+                                pending.respond(d);
+                            }""")),
+            Mutant.of(
+                    "declines-keep-the-version: a recorded decline raises the version",
                     in("WriteBatchApplier")
                             .insertBefore(
                                     "if (!state.isPresent()) { state = state.withWrittenAt(",
@@ -39,7 +45,7 @@ final class ExactlyOnceMutants {
                                             + " state.expiresAt(), state.writtenAt(),"
                                             + " state.clock(), state.recent());")),
             Mutant.of(
-                    "F14: the stamp is used as the ETag",
+                    "one-etag-per-write: the stamp is used as the ETag",
                     in("ChosenRow")
                             .replace(
                                     "Row::state", "io.trivet.core.consensus.protocol.OperationOutcome::withStampAsEtag")
@@ -54,37 +60,43 @@ final class ExactlyOnceMutants {
                                                 s.writtenAt(), s.clock(), s.recent());
                                     }""")),
             Mutant.of(
-                    "all writes of a batch share one ETag",
+                    "one-etag-per-write: all writes of a batch share one ETag",
                     in("WriteBatchApplier")
                             .replace("stepBefore + changes + 1", "stepBefore + 1")
                             .replace(
                                     "new RowStamp(ballot, stepBefore + changes)",
                                     "new RowStamp(ballot, stepBefore + 1)")),
             Mutant.of(
-                    "a purge forgets the fencing number",
+                    "fencing-numbers-only-rise: a purge forgets the fencing number",
                     in("PartitionMetadata").replace("Math.max(fencingNumber, state.fencingNumber())", "fencingNumber")),
             Mutant.of(
-                    "a retry gets the current fencing number",
+                    "replay-the-recorded-reply: a retry gets the current fencing number",
                     in("IdempotencyCheck")
                             .replace(
                                     "Done(reply)",
                                     "Done(new WriteReply(reply.kind(), reply.etag(), reply.version(),"
                                             + " reply.counter(), state.fencingNumber()))")),
             Mutant.of(
-                    "R1: a new row does not inherit the purge watermark",
+                    "reject-forgotten-operations: an operation that is too old is applied",
+                    in("IdempotencyCheck").replace("!operation.id().isAbove(recent.newestDroppedId())", "false")),
+            Mutant.of(
+                    "inherit-the-watermark: a new row does not inherit the purge watermark",
                     Scenario.RETRY_AFTER_PURGE,
                     in("WriteBatchApplier")
                             .insertAfter("idempotency.appendTo(", "stepBefore == 0 ? RecentOperations.NONE :")),
             Mutant.of(
-                    "F4: a gateway returns the first decline", in("RetrySafety").replace("!reply.isDecline()", "true")),
+                    "hold-back-declines: a gateway returns the first decline",
+                    in("RetrySafety").replace("!reply.isDecline()", "true")),
             Mutant.of(
-                    "a write gets a new id while the old one may be applied",
+                    "keep-id-while-open: a write gets a new id while the old one may be applied",
                     in("RetrySafety").replace("!hasClientId() && openAttempts.isEmpty()", "true")),
             Mutant.of(
-                    "wrong clocks stop the transactions",
+                    "only-anchor-checks-id: wrong clocks stop the transactions",
                     Scenario.INTENT_WITH_FUTURE_ID,
                     in("WriteBatchApplier").remove("tentative ? Optional.empty() :")),
-            Mutant.of("a read ends as unknown", in("RetrySafety").remove("!operation.isRead() &&")));
+            Mutant.of(
+                    "reads-are-never-unknown: a read ends as unknown",
+                    in("RetrySafety").remove("!operation.isRead() &&")));
 
     private ExactlyOnceMutants() {}
 }

@@ -5,38 +5,38 @@ import static io.trivet.simulation.mutant.SourcePatch.in;
 import io.trivet.simulation.scenario.Scenario;
 import java.util.List;
 
-/** Bugs in cached folders, in the witnesses of lists, and in groups. docs/internals/lists.md has their rules. */
+/** Bugs in cached folders, in the witnesses of lists, and in groups. */
 final class FolderMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
-                    "N10: a chosen row does not update its folders",
+                    "observe-before-loading-folder: a chosen row does not update its folders",
                     in("FolderCache").remove("cache.update(partition, key, Optional.of(row));")),
             Mutant.of(
-                    "N10: a chosen row updates only its innermost folder",
+                    "observe-before-loading-folder: a chosen row updates only its innermost folder",
                     in("FolderCache").replace("byPrefix.lowerKey(prefix)", "null")),
             Mutant.of(
-                    "N10: a folder that sorts in between hides the folders of a key",
+                    "observe-before-loading-folder: a folder that sorts in between hides the folders of a key",
                     in("FolderCache").insertBefore("int commonLength", "if (true) { return; }")),
             Mutant.of(
-                    "N10: the load of a folder overrides a later write",
+                    "observe-before-loading-folder: the load of a folder overrides a later write",
                     Scenario.PUT_DURING_LOAD,
                     in("CachedFolder").replace("!items.containsKey(item.key())", "true")),
             Mutant.of(
-                    "N10: the load of a folder brings back a deleted key",
+                    "observe-before-loading-folder: the load of a folder brings back a deleted key",
                     Scenario.DELETE_DURING_LOAD,
                     in("CachedFolder").remove("|| !loaded.future().isComplete()")),
             Mutant.of(
-                    "N10: a part of a folder is cached as the whole",
+                    "observe-before-loading-folder: a part of a folder is cached as the whole",
                     in("FolderCache").replace("page.hasMore()", "false")),
             Mutant.of(
-                    "N11: a cached folder survives another leader",
+                    "folder-needs-same-leaders: a cached folder survives another leader",
                     Scenario.CACHE_AFTER_OTHER_LEADER,
                     in("WriteObservers").remove("generation++;")),
             Mutant.of(
-                    "N11: a cached folder serves other partitions",
+                    "folder-needs-same-leaders: a cached folder serves other partitions",
                     in("CachedFolder").replace("leaders.serves(query.partitions())", "leaders.isUnchanged()")),
             Mutant.of(
-                    "N11: a list trusts an unchanged ballot",
+                    "folder-needs-same-leaders: a list trusts an unchanged ballot",
                     Scenario.LIST_DURING_RENEWAL,
                     in("LeaderGroup")
                             .replace(
@@ -46,49 +46,49 @@ final class FolderMutants {
                                     "leaders.get(i).observers().generation()",
                                     "leaders.get(i).leadership().ballot().hashCode()")),
             Mutant.of(
-                    "N12: a cached folder ignores intents",
+                    "folder-waits-for-intents: a cached folder ignores intents",
                     Scenario.INTENT_IN_CACHED_FOLDER,
                     in("CachedFolder").replace("if (hasIntent ||", "if (")),
             Mutant.of(
-                    "N13: a small snapshot ignores a change since its mark",
+                    "small-snapshot-checks-mark: a small snapshot ignores a change since its mark",
                     Scenario.WRITE_DURING_SMALL_SNAPSHOT,
                     in("LaneKeyListing").replace("answer.unchanged() ?", "mark(mark).succeeded() ?")),
             Mutant.of(
-                    "D8: a list has no witness",
+                    "list-with-a-witness: a list has no witness",
                     Scenario.LIST_BY_DAMAGED_LEADER,
                     in("StoredKeys").remove("doubtful.addAll(differences(page, others));")),
             Mutant.of(
-                    "D8: a list checks only the keys that its leader has",
+                    "list-with-a-witness: a list checks only the keys that its leader has",
                     in("StoredKeys").remove("keys.addAll(witnessed.keySet());")),
             Mutant.of(
-                    "D8: a witness leaves out an intent without a value",
+                    "list-with-a-witness: a witness leaves out an intent without a value",
                     Scenario.LIST_OF_LOST_INTENT,
                     in("StoredKeys")
                             .replace(
                                     "witnessed.put(item.key(), item)",
                                     "witnessed.compute(item.key(), (key, none) -> item.version() > 0 ? item : null)")),
             Mutant.of(
-                    "D8: a page goes on beyond the page of its witness",
+                    "list-with-a-witness: a page goes on beyond the page of its witness",
                     Scenario.SHORT_PAGE_OF_WITNESS,
                     in("StoredKeys").replace("new ArrayList<>(others)", "new ArrayList<>()")),
             Mutant.of(
-                    "D8: a removed replica is the witness of a list",
+                    "list-with-a-witness: a removed replica is the witness of a list",
                     Scenario.LIST_WITH_REMOVED_WITNESS,
                     in("PartitionReplica").replace("acceptor.refusal(ballot).isEmpty()", "hasPromised(ballot)")),
             Mutant.of(
-                    "D8: a list waits for a frozen witness",
+                    "list-with-a-witness: a list waits for a frozen witness",
                     Scenario.LIST_WITH_FROZEN_WITNESS,
                     in("ListWitnesses")
                             .remove("avoidedUntil.put(worker, env.scheduler().nowMillis() + AVOID_MILLIS);")),
             Mutant.of(
-                    "a list asks one leader for keys outside a group",
+                    "pages-skip-no-key: a list asks one leader for keys outside a group",
                     in("ClusterKeyListing")
                             .replace(
                                     "query.span().prefix().array()", "(query.span().prefix() + \"/@g/\").getBytes()")));
 
     /** Only runs with transactions check that the reads of a snapshot have one moment. */
     static final List<Mutant> ACROSS_KEYS = List.of(Mutant.of(
-            "N13: several lanes set their own marks",
+            "small-snapshot-checks-mark: several lanes set their own marks",
             in("ClusterKeyListing").replace("routes.lanes.size() == 1", "true")));
 
     private FolderMutants() {}

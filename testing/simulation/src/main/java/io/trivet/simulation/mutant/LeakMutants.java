@@ -16,7 +16,7 @@ final class LeakMutants {
                     Scenario.RESTAMP_WITHOUT_QUORUM,
                     in("AcceptRound").replace("giveUp(); } else {", "} else {")),
             Mutant.of(
-                    "a leader resigns because it lacks the memory to load a key",
+                    "lead-despite-full-memory: a leader resigns because it lacks the memory to load a key",
                     Scenario.LOAD_WITHOUT_MEMORY,
                     in("KeyLearner").replace("result.cause() == NO_MEMORY", "false")),
             Mutant.of(

@@ -3,7 +3,7 @@ package io.trivet.simulation.mutant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Lists all mutants. Ids such as F1 and R2 name failure scenarios in docs/explanation/protocol.md. */
+/** Lists all mutants. Each name starts with the rule in docs/internals/rules.md that it breaks, or with "leak". */
 public final class Mutants {
     /** Changes nothing, and must not be caught. This shows that patching alone causes no violation. */
     public static final Mutant CONTROL =

@@ -8,36 +8,44 @@ import java.util.List;
 final class NodeMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
-                    "a worker skips the lineage check",
+                    "detect-restored-databases: a worker skips the lineage check",
                     in("LineageCollector")
                             .replace("ask(); return result.future();", "return Future.succeededFuture();")),
             Mutant.of(
-                    "D9: a damaged worker relies on heartbeats for its refill",
+                    "never-refill-together: a damaged worker relies on heartbeats for its refill",
                     in("AutomaticRefill").remove(".filter(other -> answered.contains(other.session()))")),
             Mutant.of(
-                    "D9: a damaged worker lets another one rely on it",
+                    "never-refill-together: a damaged worker lets another one rely on it",
                     in("Worker").remove(".filter(state -> !damaged)")),
             Mutant.of(
-                    "nobody elects a leader for an idle partition",
+                    "elect-for-idle-partitions: nobody elects a leader for an idle partition",
                     in("LeaderlessPartitions").remove("due.add(partition);")),
             Mutant.of(
-                    "a worker gets its partitions back before it has caught up",
+                    "catch-up-before-leading: a worker gets its partitions back before it has caught up",
                     in("PreferredLeaderRestorer").remove("&& !nodes.isCatchingUp(worker)")),
             Mutant.of(
-                    "a worker gets its partitions back before its rows are settled",
+                    "catch-up-before-leading: a worker gets its partitions back before its rows are settled",
                     in("LaggingReplicas").remove("hasRepairedMany = true;")),
             Mutant.of(
-                    "a controller stops maintaining the map after a failed change",
+                    "retry-failed-map-changes: a controller stops maintaining the map after a failed change",
                     in("ClusterMapManager")
                             .replace(".onComplete(done -> changing = false)", ".onSuccess(done -> changing = false)")),
             Mutant.of(
-                    "a map voter enters an epoch before it has the map",
+                    "use-only-chosen-maps: a controller publishes a map as soon as it proposes it",
+                    in("ClusterMapManager").replace(".update(change)", """
+                            .update(known -> {
+                                Optional<ClusterMap> next = change.apply(known);
+                                next.ifPresent(map -> scheduler.runAtEndOfTurn(() -> announce(map)));
+                                return next;
+                            })""")),
+            Mutant.of(
+                    "save-map-before-epoch: a map voter enters an epoch before it has the map",
                     in("MapVoterClient").replace("node.heartbeat().mapVersion() >= requiredMapVersion", "true")),
             Mutant.of(
-                    "a dead worker is never replaced",
+                    "replace-dead-workers: a dead worker is never replaced",
                     in("LostWorkerDetector").remove("|| now - downSince.get(worker.identity()) >= replaceAfterMillis")),
             Mutant.of(
-                    "a leader reports a sync at its election",
+                    "sync-before-completing: a leader reports a sync at its election",
                     in("LaneEvents").insertBefore("if (led.add(partition) &&", "onSynced(partition, ballot);")));
 
     private NodeMutants() {}

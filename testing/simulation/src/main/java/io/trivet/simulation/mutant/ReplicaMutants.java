@@ -9,50 +9,52 @@ import java.util.List;
 final class ReplicaMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
-                    "a promise is sent before it is durable",
+                    "store-before-answering: a promise is sent before it is durable",
                     in("DurableAnswer").insertBefore("return storage.commit(write)", """
                             if (write.acceptorState().isPresent() && write.rows().isEmpty()) {
                                 storage.commit(write);
                                 return Future.succeededFuture(toResponse.apply(new CommitResult(java.util.List.of())));
                             }""")),
-            Mutant.of("an acceptor takes a lower ballot", in("Acceptor").remove("|| ballot.isBelow(state.promised())")),
             Mutant.of(
-                    "a removed replica forgets its promise",
+                    "refuse-lower-ballots: an acceptor takes a lower ballot",
+                    in("Acceptor").remove("|| ballot.isBelow(state.promised())")),
+            Mutant.of(
+                    "keep-promises-forever: a removed replica forgets its promise",
                     Scenario.FORGOTTEN_PROMISE,
                     in("Acceptor")
                             .insertBefore(
                                     "return Optional.of(Write.acceptorState(",
                                     "if (drop) { state = AcceptorState.INITIAL; durablePromise = Ballot.NONE; }")),
             Mutant.of(
-                    "a replica change uses a majority of all replicas",
+                    "joint-quorum: a replica change uses a majority of all replicas",
                     Scenario.MAJORITY_OF_THE_UNION,
                     majorityOf("config.replicas()")),
             Mutant.of(
-                    "a replica change uses only the old voters",
+                    "joint-quorum: a replica change uses only the old voters",
                     Scenario.WRITE_ON_OLD_VOTERS,
                     majorityOf("config.voters()")),
             Mutant.of(
-                    "a replica change uses only the new voters",
+                    "joint-quorum: a replica change uses only the new voters",
                     majorityOf("config.isJoint() ? config.nextVoters() : config.voters()")),
             Mutant.of(
-                    "a joining replica keeps its old rows",
+                    "wipe-before-joining: a joining replica keeps its old rows",
                     Scenario.PREPARE_BEFORE_ACCEPT,
                     in("Acceptor").replace("request.config().isJoining(self)", "false")),
             Mutant.of(
-                    "F8: an accept lets a replica join without wiping",
+                    "join-only-by-prepare: an accept lets a replica join without wiping",
                     Scenario.ACCEPT_BEFORE_PREPARE,
                     in("Acceptor").remove("&& !config.isJoining(self)")),
             Mutant.of(
-                    "a replica change completes without copying rows",
+                    "sync-before-completing: a replica change completes without copying rows",
                     in("JoiningReplicaSync")
                             .insertBefore(
                                     "prepareJoiningReplicas(proposer)", "true ? Future.<Void>succeededFuture() :")),
             Mutant.of(
-                    "a replica change completes after the sync of an earlier epoch",
+                    "sync-before-completing: a replica change completes after the sync of an earlier epoch",
                     Scenario.SYNC_OF_EARLIER_EPOCH,
                     in("ClusterHealth").replace("== epoch", ">= 0")),
             Mutant.of(
-                    "F9: a joining replica may miss its epoch",
+                    "sync-every-joiner: a joining replica may miss its epoch",
                     Scenario.UNREACHABLE_JOINING_REPLICA,
                     in("JoiningReplicaSync")
                             .replace(
@@ -60,29 +62,44 @@ final class ReplicaMutants {
                                     "WorkerSet.empty()")
                             .replace("storing.containsAll(config.joiningReplicas())", "true")),
             Mutant.of(
-                    "F10: a replica drops its rows while it leads",
+                    "resign-before-dropping: a replica drops its rows while it leads",
                     Scenario.LIST_BY_REMOVED_LEADER,
                     in("PartitionReplica").replace("if (removed)", "if (false)")),
             Mutant.of(
-                    "a removed replica stores delayed rows",
+                    "removed-replica-stays-empty: a removed replica stores delayed rows",
                     in("Acceptor").replace("if (wasRemoved()) { return wrongEpoch", "if (false) { return wrongEpoch")),
-            Mutant.of("a leader repairs a removed replica", in("Proposer").remove("|| !config.isReplica(worker)")),
             Mutant.of(
-                    "R2: a restored database is not checked",
+                    "removed-replica-stays-empty: a leader repairs a removed replica",
+                    in("Proposer").remove("|| !config.isReplica(worker)")),
+            Mutant.of(
+                    "detect-restored-databases: a restored database is not checked",
                     in("RestoredDatabaseCheck").replace("mismatch.isPresent()", "false")),
             Mutant.of(
-                    "R3: a lane reconnects without fencing", Scenario.COMMIT_ON_OLD_CONNECTION, storeWith("UNFENCED")),
+                    "fence-every-statement: a lane reconnects without fencing",
+                    Scenario.COMMIT_ON_OLD_CONNECTION,
+                    storeWith("UNFENCED")),
             Mutant.of(
-                    "a replaced process can still commit",
+                    "fence-every-statement: a replaced process can still commit",
                     Scenario.COMMIT_ON_OLD_CONNECTION,
                     storeWith("COMMITS_UNFENCED")),
-            Mutant.of("a repair overwrites a newer row", storeWith("OVERWRITES")),
             Mutant.of(
-                    "F11: a lane confirms from the memory of an earlier connection",
+                    "fail-all-later-statements: statements run after a failed one",
+                    Scenario.PROMISE_AFTER_FAILED_WIPE,
+                    storeWith("UNSEQUENCED")),
+            Mutant.of(
+                    "purge-exact-stamp: a purge deletes any row of its key",
+                    Scenario.LATE_PURGE,
+                    in("InMemoryPartition")
+                            .replace(
+                                    "row.stamp().equals(stamp) && !isUnreadable(key)) { rows.remove(",
+                                    "!isUnreadable(key)) { rows.remove(")),
+            Mutant.of("store-only-newer-rows: a repair overwrites a newer row", storeWith("OVERWRITES")),
+            Mutant.of(
+                    "check-fence-before-confirming: a lane confirms from the memory of an earlier connection",
                     Scenario.RECONNECTED_LANE,
                     in("LaneReplicas").replace("request) { if (closed)", "request) { if (false)")),
             Mutant.of(
-                    "F11: a process confirms from memory without a lock",
+                    "check-fence-before-confirming: a process confirms from memory without a lock",
                     Scenario.REPLACED_PROCESS,
                     storeWith("CONFIRMS_FROM_MEMORY")));
 

@@ -9,7 +9,7 @@ import java.util.List;
 final class WatchMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
-                    "a change is reported before it is chosen",
+                    "report-only-chosen-rows: a change is reported before it is chosen",
                     100,
                     in("LaneEvents").insertAfter("implements ConsensusListener {", """
                             @Override
@@ -17,80 +17,83 @@ final class WatchMutants {
                                 watchFeed.onChosen(partition, key, row);
                             }""")),
             Mutant.of(
-                    "a new leader reports only rows of later ballots",
+                    "scan-for-missed-changes: a new leader reports only rows of later ballots",
                     100,
                     in("MissedChangeScan").replace("!stamp.ballot().isBelow(since)", "stamp.ballot().isAbove(since)")),
             Mutant.of(
-                    "a purged tombstone does not count as a gap",
+                    "report-every-gap: a purged tombstone does not count as a gap",
                     200,
                     in("MissedChangeScan").replace("mayBeMissed(metadata.highestStamp(), since)", "false")),
             Mutant.of(
-                    "a change buffer survives a cache invalidation",
+                    "report-every-gap: a change buffer survives a cache invalidation",
                     Scenario.WATCH_OF_INTERRUPTED_LEADER,
                     in("WatchFeed").replace("if (rowsKept)", "if (true)")),
             Mutant.of(
-                    "a new leader scans before it is verified",
+                    "scan-for-missed-changes: a new leader scans before it is verified",
                     Scenario.WATCH_OF_UNVERIFIED_LEADER,
                     in("WatchFeed").remove("&& leader.leadership().isVerified()")),
             Mutant.of(
-                    "a response without a new prefix counts",
+                    "poll-again-for-new-prefix: a response without a new prefix counts",
                     Scenario.POLL_WITHOUT_NEW_PREFIX,
                     in("ChangePoller").remove("&& !lacksKeys")),
             Mutant.of(
-                    "a watcher joins the live stream before its prefix is polled",
+                    "start-once-prefix-is-polled: a watcher joins the live stream before its prefix is polled",
                     2_000,
                     in("WatchHub").remove(".filter(session -> poller.covers(session.filter()))")),
             Mutant.of(
-                    "a watched change does not end the wait",
+                    "answer-polls-in-time: a watched change does not end the wait",
                     2_000,
                     in("WatchFeed").replace("open.poll.keys().matches(key)", "false")),
             Mutant.of(
-                    "a gap in the live stream resets every watcher",
+                    "reset-only-for-own-prefix: a gap in the live stream resets every watcher",
                     2_000,
                     in("WatchSession").replace("!filter.isStream()", "true")),
             Mutant.of(
-                    "a watcher does not catch up after a gap",
+                    "catch-up-after-gap: a watcher does not catch up after a gap",
                     2_000,
                     in("WatchSession").remove("behind.putIfAbsent(partition, known);")),
             Mutant.of(
-                    "a watcher gets an id while it catches up",
+                    "catch-up-after-gap: a watcher gets an id while it catches up",
                     Scenario.RESUME_DURING_CATCH_UP,
                     in("WatchSession").replace("return ready && behind.isEmpty();", "return ready;")),
             Mutant.of(
-                    "other keys count towards the limit of a scan",
+                    "reset-only-for-own-prefix: other keys count towards the limit of a scan",
                     2_000,
                     in("MissedChangeScan").remove("key.startsWith(prefix) &&")),
-            Mutant.of("a scan serves another prefix", 2_000, in("WatchFeed").remove("last.prefix.equals(prefix) &&")),
             Mutant.of(
-                    "a scan serves an older ballot",
+                    "scan-for-missed-changes: a scan serves another prefix",
+                    2_000,
+                    in("WatchFeed").remove("last.prefix.equals(prefix) &&")),
+            Mutant.of(
+                    "scan-for-missed-changes: a scan serves an older ballot",
                     Scenario.SCAN_OF_LATER_BALLOT,
                     in("WatchFeed").remove("&& last.since.equals(since)")),
             Mutant.of(
-                    "a scan lacks the changes since its start",
+                    "scan-for-missed-changes: a scan lacks the changes since its start",
                     Scenario.WRITE_AFTER_SCAN,
                     in("ChangeBuffer").remove("later.forEach(change -> newest.put(change.key(), change));")),
             Mutant.of(
-                    "a scan counts although later changes are dropped",
+                    "scan-for-missed-changes: a scan counts although later changes are dropped",
                     Scenario.DROPPED_WRITE_AFTER_SCAN,
                     in("WatchFeed").remove("|| !entry.buffer.reaches(scan.start)")),
             Mutant.of(
-                    "a watch asks one leader for keys outside a group",
+                    "poll-exactly-watched-partitions: a watch asks one leader for keys outside a group",
                     200,
                     in("WatchScope").replace("filter.prefix().array()", "(filter.prefix() + \"/@g/\").getBytes()")),
             Mutant.of(
-                    "expiries from before a watch are not loaded",
+                    "expire-watched-keys-promptly: expiries from before a watch are not loaded",
                     200,
                     in("ExpirySchedule").replace("unloaded.plus(added)", "unloaded")),
             Mutant.of(
-                    "expiries of new writes are not scheduled",
+                    "expire-watched-keys-promptly: expiries of new writes are not scheduled",
                     200,
                     in("WatchFeed").remove("expiry.onChosen(partition, key, row);")),
             Mutant.of(
-                    "expiries that do not fit are forgotten",
+                    "expire-watched-keys-promptly: expiries that do not fit are forgotten",
                     200,
                     in("ExpirySchedule").remove("markIncompleteFrom(byTime.last());")),
             Mutant.of(
-                    "expiries stay with the former leader",
+                    "expire-watched-keys-promptly: expiries stay with the former leader",
                     200,
                     in("WatchFeed").remove("expiry.onLeadershipEnded(partition);")));
 

@@ -25,6 +25,8 @@ public enum Scenario {
     LIST_BY_REPLACED_LEADER(() -> new FolderScenarios().replacedLeader()),
     DECLINE_IN_UNCHOSEN_BATCH(WriteScenarios::declineInUnchosenBatch),
     RETRY_AFTER_PURGE(WriteScenarios::retryAfterPurge),
+    LATE_PURGE(StorageScenarios::latePurge),
+    PROMISE_AFTER_FAILED_WIPE(StorageScenarios::promiseAfterFailedWipe),
     RESTAMP_WITHOUT_QUORUM(MemoryScenarios::restampWithoutQuorum),
     LOAD_WITHOUT_MEMORY(MemoryScenarios::loadWithoutMemory),
     OPEN_ATTEMPT_ON_FULL_DISKS(DiskScenarios::openAttemptOnFullDisks),

@@ -15,11 +15,12 @@ public record ChaosMutant(String name, String text, SourcePatch patch) {
                             storage.commit(write);
                             var stored = write.rows().stream().map(row -> ReplicaStorage.RowStatus.STORED).toList();
                             return Future.succeededFuture(toResponse.apply(new CommitResult(stored)));""")),
-            fromSimulation("unconfirmed", "a read is not confirmed"),
-            fromSimulation("lower-ballot", "an acceptor takes a lower ballot"),
-            fromSimulation("believing", "a leader trusts a row that no quorum stores"),
-            fromSimulation("no-wipe", "a joining replica keeps its old rows"),
-            fromSimulation("half-transaction", "T5: a gateway drops the intents of its commit"));
+            fromSimulation("unconfirmed", "confirm-every-read: a read is not confirmed"),
+            fromSimulation("lower-ballot", "refuse-lower-ballots: an acceptor takes a lower ballot"),
+            fromSimulation("believing", "learn-from-quorum: a leader trusts a row that no quorum stores"),
+            fromSimulation("no-wipe", "wipe-before-joining: a joining replica keeps its old rows"),
+            fromSimulation(
+                    "half-transaction", "ask-anchor-before-dropping: a gateway drops the intents of its commit"));
 
     private static ChaosMutant fromSimulation(String name, String mutant) {
         return new ChaosMutant(name, mutant, Mutants.named(mutant).patch());
