@@ -8,7 +8,7 @@ swap:
   '[Ee]lectors?': map voter
   '[Ee]rrands?': admin command
   '[Ff]ounding|[Ff]ounded': bootstrap
-  '[Jj]oiners?': joining replica
+  '(?<!sync-every-)[Jj]oiners?': joining replica
   '[Jj]ourneys?': operation
   '[Kk]eepers?': active controller
   '[Mm]end(?:s|ed)?': repair
