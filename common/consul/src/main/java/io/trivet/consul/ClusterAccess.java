@@ -79,8 +79,9 @@ final class ClusterAccess {
     }
 
     /**
-     * Starts a record's TTL again if clocks that were ahead have set its expiry (S9). The leader's clock sets the new
-     * expiry, so a gateway that is behind ends nothing early. After a failure, the next request tries again.
+     * Starts a record's TTL again if clocks that were ahead have set its expiry (rule restart-future-sessions). The
+     * leader's clock sets the new expiry, so a gateway that is behind ends nothing early. After a failure, the next
+     * request tries again.
      *
      * @return the record as it is afterwards
      */

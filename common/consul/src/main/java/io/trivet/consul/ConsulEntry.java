@@ -28,7 +28,7 @@ record ConsulEntry(
     /** The index of a write that is not committed yet. */
     static final long PENDING = 0;
 
-    /** The indexes of prefixes stay below this number, and raised indexes of keys do not (K7). */
+    /** Indexes of prefixes stay below this number, and raised indexes of keys do not (rule raise-indexes-of-keys). */
     private static final long FIRST_RAISED = 1L << 52;
 
     /** The second term leads into the half of a plan's fencing numbers in which no home of linked sites starts. */
@@ -43,7 +43,7 @@ record ConsulEntry(
             + "(?:;consul-lock=(?<lock>\\d{1,18}))?"
             + "(?:;consul-create=(?<create>\\d{1,18}))?");
 
-    /** Leaves room for a release, and for the odd indexes of an absent key (K1). */
+    /** Leaves room for a release, and for the odd indexes of an absent key (rule index-from-fencing-number). */
     static long indexOf(long fencingNumber) {
         return 4 * fencingNumber;
     }

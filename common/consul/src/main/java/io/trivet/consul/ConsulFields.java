@@ -81,7 +81,7 @@ final class ConsulFields {
         return request.pathVariable().isEmpty() ? Bytes.EMPTY : RequestFieldParser.keyFromPath(request.pathVariable());
     }
 
-    /** Returns a negative number from 2^63 on (K5). */
+    /** Returns a negative number from 2^63 on (rule flags-are-unsigned). */
     static long unsigned(String name, String text) {
         if (!DIGITS.matcher(text).matches() || new BigInteger(text).bitLength() > Long.SIZE) {
             throw invalid("'" + name + "' must be an unsigned 64-bit integer.");

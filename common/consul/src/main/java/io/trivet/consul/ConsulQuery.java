@@ -36,7 +36,7 @@ record ConsulQuery(Form form, Bytes key, Bytes separator) {
             return new JsonArrayStream.Part(body.orElseGet(() -> new byte[] {'[', ']'}), next);
         }
 
-        /** The index of a stream cannot cover the keys that are still unread, so it claims a change each time (I8). */
+        /** A stream's index cannot cover unread keys, so it claims a change (rule stream-long-lists-of-names). */
         long indexOfStream() {
             return index + ThreadLocalRandom.current().nextLong(HASHES);
         }
@@ -59,7 +59,7 @@ record ConsulQuery(Form form, Bytes key, Bytes separator) {
         return form == Form.RECURSE || form == Form.KEYS;
     }
 
-    /** A prefix's index is the time of its newest write, followed by a hash (I3). */
+    /** A prefix's index is the time of its newest write, followed by a hash (rule prefix-index-hashes-keys). */
     long indexOf(List<ConsulEntry> entries, long writtenAt) {
         if (!isPrefix()) {
             return entries.isEmpty() ? ABSENT : entries.get(0).shown().modifyIndex();
@@ -71,7 +71,7 @@ record ConsulQuery(Form form, Bytes key, Bytes separator) {
         return Math.max(1, writtenAt / 1_000 - START_OF_2026) * HASHES + Math.floorMod(hash, HASHES);
     }
 
-    /** Returns the client's own index if nothing has changed. Otherwise it rises, even after a delete (I2, I4). */
+    /** Returns the client's index if nothing has changed, and else a higher one (rule prefix-index-never-falls). */
     long indexFor(long clientIndex, long index) {
         if (isPrefix()) {
             return Math.max(index, clientIndex + Math.floorMod(index - clientIndex, HASHES));

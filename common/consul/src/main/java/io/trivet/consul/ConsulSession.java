@@ -27,10 +27,10 @@ record ConsulSession(ListedKey stored, JsonObject fields) {
     /** The media type of a record whose session has ended. */
     static final String ENDED = "application/x-ended";
 
-    /** A record outlives its session by this time, which exceeds each lock delay and each request (S1). */
+    /** A record outlives its session by more than any lock delay or request (rule session-lasts-twice-its-ttl). */
     static final long KEPT_MILLIS = 90_000;
 
-    /** An ID starts with a hash of its owner and one random digit. So each user has 16 groups of sessions (S10). */
+    /** An ID starts with its owner's hash and a random digit, which gives 16 groups (rule limit-sessions-per-user). */
     private static final int GROUP_CHARS = 8;
 
     private static final long MAX_LOCK_DELAY_MILLIS = 60_000;
@@ -92,7 +92,7 @@ record ConsulSession(ListedKey stored, JsonObject fields) {
                 stored, new JsonObject(stored.value().orElseThrow().text()));
     }
 
-    /** Clients rely on a session that lasts twice its TTL (S1). */
+    /** Clients rely on a session that lasts twice its TTL (rule session-lasts-twice-its-ttl). */
     static long ttlMillis(JsonObject fields) {
         String text = fields.getString("TTL");
         long millis = text.isEmpty() ? 0 : ConsulFields.duration("TTL", text).toMillis();

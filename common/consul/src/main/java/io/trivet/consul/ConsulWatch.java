@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Serves equal blocking queries (I5 to I7). It watches their keys, and the sessions that hold these keys. */
+/** Watches the keys of equal blocking queries, and the sessions that hold them (rule equal-queries-share-reads). */
 final class ConsulWatch extends QueryWatch<Long> {
     private final HttpApi.Services services;
     private final ConsulQuery query;
@@ -33,7 +33,7 @@ final class ConsulWatch extends QueryWatch<Long> {
                 .onSuccess(covered -> loop.requestRead());
     }
 
-    /** Holds if the index is higher than the client's, or changes during the wait (I5). */
+    /** Holds if the index is higher than the client's, or changes during the wait (rule answer-on-any-change). */
     Condition<Long> after(long clientIndex) {
         return new Condition<>() {
             private Optional<Long> first = Optional.empty();

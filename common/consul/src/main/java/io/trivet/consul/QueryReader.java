@@ -98,7 +98,7 @@ final class QueryReader {
         }
     }
 
-    /** Removes some rows that already appear deleted. After a failure, a later read does it (S7). */
+    /** Removes some rows that appear deleted. A later read repeats what fails (rule readers-remove-ended-keys). */
     private static Future<?> removeDeleted(List<ListedKey> items, SessionLookup sessions, ClusterAccess cluster) {
         List<ListedKey> deleted = items.stream()
                 .filter(item -> sessions.visible(item).isEmpty() && sessions.lockDelayLeft(item) == 0)

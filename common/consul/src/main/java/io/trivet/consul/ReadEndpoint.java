@@ -56,7 +56,7 @@ record ReadEndpoint(HttpApi.Services services, Map<ConsulQuery, ConsulWatch> wat
         });
     }
 
-    /** Each wait ends with a read (I7), so long waits are cheaper. The answer must come before {@code IDLE_TIMEOUT}. */
+    /** Long waits save reads (rule answer-from-fresh-read), but must end before {@code IDLE_TIMEOUT}. */
     private long maxWaitMillis() {
         HttpApiSettings.Timeouts timeouts = services.keys().settings().timeouts();
         return Math.max(

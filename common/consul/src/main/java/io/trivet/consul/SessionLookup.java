@@ -33,7 +33,7 @@ final class SessionLookup {
 
     /**
      * Reads keys, and then their holders and the named sessions. A holder may have ended between these two steps, so
-     * the keys are then read again. A session without a record has ended before this request (S6).
+     * the keys are then read again. A session without a record has ended earlier (rule read-again-after-holder-ends).
      *
      * @param maxReads the last read counts even if another holder has ended
      */
@@ -92,7 +92,7 @@ final class SessionLookup {
         return cluster.read(key).compose(this::add);
     }
 
-    /** Only a write ends a session that is due. Otherwise a late renewal could bring the session back (S2). */
+    /** Only a write ends a due session. Otherwise a late renewal could revive it (rule end-session-by-writing). */
     private Future<Void> add(Optional<ListedKey> found) {
         if (found.isEmpty()) {
             return Future.succeededFuture();
@@ -121,7 +121,7 @@ final class SessionLookup {
         return sessions.values().stream().filter(ConsulSession::isLive).toList();
     }
 
-    /** All keys of a session appear free from the moment of its end, although their rows still name it (S3). */
+    /** The keys of an ended session appear free, although their rows still name it (rule ended-session-frees-keys). */
     Optional<ConsulEntry> visible(ListedKey stored) {
         ConsulEntry entry = ConsulEntry.of(stored);
         if (!entry.isHeld() || live(entry.session()).isPresent()) {

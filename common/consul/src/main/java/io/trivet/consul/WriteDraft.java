@@ -25,7 +25,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Applies operations in memory to the keys that were read, and derives the writes and their conditions (K3). */
+/** Applies operations to the read keys, and derives the writes and conditions (rule commit-if-keys-unchanged). */
 final class WriteDraft {
     /** Clients look for the first words of this text, and of {@link #NOT_HELD}. */
     static final String INVALID_SESSION = "invalid session. Nothing was changed. Create a new session.";
@@ -154,7 +154,7 @@ final class WriteDraft {
         return put(next.withHolder(id, session.get().deletesKeys(), next.lockIndex() + (next.isHeld() ? 0 : 1)));
     }
 
-    /** Skips a write that changes nothing (K4), unless the index would then tell the user a hidden value. */
+    /** Skips a write without a change, unless the index would reveal a hidden value (rule plain-write-keeps-holder). */
     private Optional<String> put(ConsulEntry next) {
         Bytes key = next.key();
         boolean expires = stored.containsKey(key) && stored.get(key).expiresAt() != KeyState.NEVER;
@@ -190,14 +190,14 @@ final class WriteDraft {
         }
         Map<Bytes, Precondition> conditions = new HashMap<>();
         keys.forEach(key -> conditions.put(key, unchanged(key)));
-        // A session that was live during the read must be live at the commit (S5).
+        // A session that was live during the read must be live at the commit (rule commit-needs-live-sessions).
         sessions.allLive().forEach(session -> conditions.put(session.stored().key(), session.whileLive()));
         List<Item> writes = new ArrayList<>();
         for (Bytes key : changed) {
             writes.add(new Item(key, entries.containsKey(key) ? entries.get(key).toPut() : new Action.Delete()));
             long delayMillis = lockDelayLeft(key);
             if (delayMillis > 0) {
-                // The key forgets its last holder, so the lock delay needs its own record (S4).
+                // The key forgets its last holder, so the delay needs its own record (rule lock-delay-outlives-key).
                 writes.add(new Item(delayKey(key), new Action.Put(Bytes.EMPTY, "", delayMillis)));
                 conditions.putIfAbsent(delayKey(key), Precondition.NONE);
             }

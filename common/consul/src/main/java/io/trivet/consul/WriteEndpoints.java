@@ -132,7 +132,7 @@ final class WriteEndpoints {
                 .andThen(result -> lines.forEach(line -> finishAudit(line, result)));
     }
 
-    /** Of all attempts that run together on one key, only one could succeed. So they take turns (K6). */
+    /** Only one of several concurrent attempts on a key could succeed, so they queue (rule writers-take-turns). */
     private <T> Future<T> afterOtherWriters(Bytes key, Caller caller, ClusterAccess cluster, Supplier<Future<T>> work) {
         Promise<Void> finished = Promise.promise();
         Future<Void> earlier = lastWriters.getOrDefault(key, Future.succeededFuture());

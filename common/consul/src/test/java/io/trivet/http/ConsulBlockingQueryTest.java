@@ -34,7 +34,7 @@ final class ConsulBlockingQueryTest extends ConsulFixture {
         return client;
     }
 
-    /** I2, I4 */
+    /** Tests rules absent-key-has-odd-index and prefix-index-never-falls. */
     @Test
     void theIndexRisesWithEachChangeAndOnlyThen() {
         for (String target : List.of("kv/p/?recurse", "kv/p/k?raw")) {
@@ -89,7 +89,7 @@ final class ConsulBlockingQueryTest extends ConsulFixture {
         return FakeAdminCluster.MAP.partitionOf(key.array());
     }
 
-    /** S9 */
+    /** Tests rule restart-future-sessions. */
     @Test
     void aHolderFromClocksThatWereAheadWakesAQueryAtItsCorrectedExpiry() {
         server.workers.clockAhead.set(86_400_000);

@@ -14,7 +14,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests K7. */
+/** Tests rule raise-indexes-of-keys. */
 final class ConsulIndexTest extends ConsulFixture {
     @Test
     void aChangedKeyIsAboveTheLastIndexOfItsPrefix() {

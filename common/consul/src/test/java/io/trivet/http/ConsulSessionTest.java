@@ -34,7 +34,7 @@ final class ConsulSessionTest extends ConsulFixture {
         assertEquals(List.of(), Waits.await(finished.future()).keys());
     }
 
-    /** S10 */
+    /** Tests rule limit-sessions-per-user. */
     @Test
     void aUserWithTooManySessionsGetsNoMoreUntilTheirRecordsExpire() {
         String id = session("release", 0);
@@ -64,7 +64,7 @@ final class ConsulSessionTest extends ConsulFixture {
         assertEquals(2, entry("k").getInteger("LockIndex"));
     }
 
-    /** S8 */
+    /** Tests rule end-by-agreed-time. */
     @Test
     void aFastGatewayEndsNoSession() {
         String id = hold("k", "release", 0);
@@ -73,7 +73,7 @@ final class ConsulSessionTest extends ConsulFixture {
         put("session/renew/" + id, "").is(200);
     }
 
-    /** S8 */
+    /** Tests rule end-by-agreed-time. */
     @Test
     void aFastGatewaySkipsNoLockDelay() {
         destroy(hold("k", "delete", 50));
@@ -81,7 +81,7 @@ final class ConsulSessionTest extends ConsulFixture {
         put("kv/k?acquire=" + session("release", 0), "").hasBody("false");
     }
 
-    /** S2 */
+    /** Tests rule end-session-by-writing. */
     @Test
     void aLateRenewalCannotBringBackASession() {
         String id = hold("k", "delete", 60);
@@ -93,7 +93,7 @@ final class ConsulSessionTest extends ConsulFixture {
         get("kv/k").is(404);
     }
 
-    /** S2 */
+    /** Tests rule end-session-by-writing. */
     @Test
     void aLateEndCannotUndoARenewal() {
         String id = hold("k", "delete", 0);
@@ -105,7 +105,7 @@ final class ConsulSessionTest extends ConsulFixture {
                 .is(200);
     }
 
-    /** S3 */
+    /** Tests rule ended-session-frees-keys. */
     @Test
     void allKeysOfAnEndedSessionAreFree() {
         String deleting = hold("p/a", "delete", 0);
@@ -122,7 +122,7 @@ final class ConsulSessionTest extends ConsulFixture {
         put("kv/p/c?cas=" + index(get("kv/p/c")), "").hasBody("true");
     }
 
-    /** S4 */
+    /** Tests rule lock-delay-outlives-key. */
     @Test
     void theLockDelayOutlivesTheKey() {
         destroy(hold("k", "delete", 50));
@@ -135,7 +135,7 @@ final class ConsulSessionTest extends ConsulFixture {
         put(acquire, "").hasBody("true");
     }
 
-    /** S5 */
+    /** Tests rule commit-needs-live-sessions. */
     @Test
     void aGuardedWriteFailsIfTheSessionEndsBeforeTheCommit() {
         String id = hold("lock", "release", 0);
@@ -145,7 +145,7 @@ final class ConsulSessionTest extends ConsulFixture {
         get("kv/data").is(404);
     }
 
-    /** S5 */
+    /** Tests rule commit-needs-live-sessions. */
     @Test
     void anAcquisitionFailsIfTheSessionEndsBeforeTheCommit() {
         String id = session("release", 0);
@@ -156,7 +156,7 @@ final class ConsulSessionTest extends ConsulFixture {
         assertTrue(refusal.is(500).text().startsWith("invalid session"));
     }
 
-    /** S6 */
+    /** Tests rule read-again-after-holder-ends. */
     @Test
     void aSnapshotAndItsSessionsShowOneMoment() {
         String id = hold("p/old", "delete", 0);
@@ -167,7 +167,7 @@ final class ConsulSessionTest extends ConsulFixture {
         assertTrue(listed.is(200).text().contains("p/new"));
     }
 
-    /** S6 */
+    /** Tests rule read-again-after-holder-ends. */
     @Test
     void aListEndsAlthoughItsHoldersKeepEnding() {
         for (int i = 0; i < 10; i++) {
@@ -242,7 +242,7 @@ final class ConsulSessionTest extends ConsulFixture {
         put("kv/shared/k?acquire=" + hold("local", "release", 0), "").is(400);
     }
 
-    /** S7 */
+    /** Tests rule readers-remove-ended-keys. */
     @Test
     void aReaderRemovesNoSharedKey() {
         destroy(hold("shared/k", "delete", 0));
@@ -262,7 +262,7 @@ final class ConsulSessionTest extends ConsulFixture {
         Waits.await(stored.future());
     }
 
-    /** S9 */
+    /** Tests rule restart-future-sessions. */
     @Test
     void aSessionFromClocksThatWereAheadLastsOneMorePeriod() {
         server.workers.clockAhead.set(86_400_000);
@@ -275,7 +275,7 @@ final class ConsulSessionTest extends ConsulFixture {
         put("kv/k?acquire=" + session("release", 0), "").hasBody("true");
     }
 
-    /** S9 */
+    /** Tests rule restart-future-sessions. */
     @Test
     void aLockDelayFromClocksThatWereAheadLastsOneMorePeriod() {
         server.workers.clockAhead.set(86_400_000);

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the ETag of a snapshot, and the rules for waiting in {@code docs/internals/watch.md}. */
+/** Tests the ETag of a snapshot, and the rules for waiting in {@code docs/internals/rules.md}. */
 class SnapshotWaitTest {
     private static final String FOLDER = "/v1/kv?prefix=own-f/&consistency=snapshot&values=true";
     private static final String KEY = "/v1/kv/own-f/a";
@@ -153,7 +153,7 @@ class SnapshotWaitTest {
         assertTrue(System.nanoTime() - start >= TimeUnit.MILLISECONDS.toNanos(190));
     }
 
-    /** Q1 */
+    /** Tests rule answer-from-fresh-read. */
     @Test
     void a304NeedsAReadAfterTheRequest() {
         String known = etag(FOLDER);
@@ -163,7 +163,7 @@ class SnapshotWaitTest {
         server.get(FOLDER + "&wait=100ms", OPERATOR, "If-None-Match: " + known).is(200);
     }
 
-    /** Q1 */
+    /** Tests rule answer-from-fresh-read. */
     @Test
     void aReadThatHasStartedBeforeARequestDoesNotAnswerIt() {
         String known = etag(FOLDER);
@@ -176,7 +176,7 @@ class SnapshotWaitTest {
         answer(late).is(200).has("etag", etag(FOLDER));
     }
 
-    /** Q1 */
+    /** Tests rule answer-from-fresh-read. */
     @Test
     void aFolderThatWasTooLargeBeforeARequestDoesNotFailIt() {
         String known = etag(FOLDER);
@@ -188,7 +188,7 @@ class SnapshotWaitTest {
         answer(late).is(200);
     }
 
-    /** Q2 */
+    /** Tests rule wait-on-earlier-read. */
     @Test
     void aChangeCostsOneReadAlthoughAllClientsAskAgain() {
         String etag = etag(FOLDER);
@@ -207,7 +207,7 @@ class SnapshotWaitTest {
         assertEquals(before + 3, server.backend.pages.get());
     }
 
-    /** Q3 */
+    /** Tests rule pause-between-reads. */
     @Test
     void readsPauseDuringAnOverload() {
         block(FOLDER, OPERATOR);
@@ -219,7 +219,7 @@ class SnapshotWaitTest {
         assertTrue(server.backend.pages.get() <= 5 + millis / 45, server.backend.pages::toString);
     }
 
-    /** Q3 */
+    /** Tests rule pause-between-reads. */
     @Test
     void aQuietFolderNeedsNoPauseBetweenTwoChanges() {
         block(FOLDER, OPERATOR);
@@ -236,7 +236,7 @@ class SnapshotWaitTest {
         answer(late).is(200);
     }
 
-    /** Q4 */
+    /** Tests rule check-permission-around-wait. */
     @Test
     void eachRequestNeedsThePermissionBeforeAndAfterItsWait() {
         RawHttpClient revoked = block(FOLDER, SampleUsers.as(SampleUsers.READER));
@@ -249,7 +249,7 @@ class SnapshotWaitTest {
         answer(allowed).is(200);
     }
 
-    /** Q5 */
+    /** Tests rule read-again-at-expiry. */
     @Test
     void anExpiryEndsTheWait() {
         put(KEY + "?ttl=200s");
@@ -260,14 +260,14 @@ class SnapshotWaitTest {
         answer(waiting).is(200).hasBody("{\"keys\":[]}");
     }
 
-    /** Q5 */
+    /** Tests rule read-again-at-expiry. */
     @Test
     void theLeadersExpireTheKeysOfSubfolders() {
         block(FOLDER + "&delimiter=/", OPERATOR);
         awaitThat(() -> server.leaders.expiring.equals(new PrefixSet(List.of(Bytes.utf8("own-f/")))));
     }
 
-    /** Q6 */
+    /** Tests rule keep-only-small-bodies. */
     @Test
     void aLargeBodyIsNotKept() {
         for (int i = 0; i < 48; i++) {

@@ -87,7 +87,8 @@ public final class OwnPostgres implements AutoCloseable {
 
     /**
      * An operator may delete the file {@code lock}, but no database works without its control file. Never open that
-     * file elsewhere in this process, because closing any descriptor of a file releases the lock (F11).
+     * file elsewhere in this process, because closing any descriptor of a file releases the lock
+     * (rule check-fence-before-confirming).
      */
     private void lockDatabase() {
         if (Files.exists(controlFile()) && !locks.containsKey(controlFile())) {

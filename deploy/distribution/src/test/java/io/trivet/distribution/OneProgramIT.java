@@ -117,7 +117,10 @@ class OneProgramIT {
         });
     }
 
-    /** The node would confirm reads from memory when it resumes, so no other process may take over (F11). */
+    /**
+     * The node would confirm reads from memory when it resumes, so no other process may take over
+     * (rule check-fence-before-confirming).
+     */
     private void aFrozenNodeKeepsItsDatabase(Process node) throws IOException {
         ProcessControl frozen = new ProcessControl(node.pid(), "java");
         Optional<ProcessControl> server = postgres().process();

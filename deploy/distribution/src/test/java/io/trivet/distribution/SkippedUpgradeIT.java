@@ -25,7 +25,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A worker exits and changes no data if it meets a cluster or a database of Trivet 1 (U3). */
+/**
+ * A worker that meets a cluster or database of Trivet 1 exits, and changes no data (rule exit-on-unsupported-version).
+ */
 class SkippedUpgradeIT extends VertxRunFixture {
     private static final long HEARTBEAT_MILLIS = 100;
     private static final String STATE =

@@ -15,9 +15,10 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * Waits until a damaged worker may give up its database. Two damaged workers must never both do so (D9), but each may
- * still have healthy heartbeats of the other. So a worker counts only the nodes that answer a new request for a
- * lineage. It refuses that request itself, from before its first question until its process ends.
+ * Waits until a damaged worker may give up its database. Two damaged workers must never both do so
+ * (rule never-refill-together), but each may still have healthy heartbeats of the other. So a worker counts only the
+ * nodes that answer a new request for a lineage. It refuses that request itself, from before its first question until
+ * its process ends.
  */
 final class AutomaticRefill {
     /** Enough for a starting worker to join, and for the others to take over its partitions and verify them. */

@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A worker skips the query for its fence only if no other process can raise that fence (F11). */
+/**
+ * A worker skips the query for its fence only if no other process can raise it (rule check-fence-before-confirming).
+ */
 class LockedDatabaseIT {
     @Test
     void onlyTheHolderOfTheLockSkipsTheQuery(@TempDir Path dataDir) throws IOException {

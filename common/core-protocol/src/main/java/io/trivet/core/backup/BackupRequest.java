@@ -28,7 +28,7 @@ public record BackupRequest(int partition, UUID backup, long number, long starte
          */
         record TakeChanges(int maxBytes, boolean atLeastOne, int holdMillis) implements Step {}
 
-        /** Ends the hold. The response is {@code DONE} only if the gateway has received every change (B1). */
+        /** Ends the hold. It is {@code DONE} only if the gateway has every change (rule check-after-the-moment). */
         record Check() implements Step {}
 
         record End() implements Step {}

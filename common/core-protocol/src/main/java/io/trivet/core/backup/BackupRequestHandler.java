@@ -72,7 +72,7 @@ public final class BackupRequestHandler {
                     .map(BackupResponse.of(Status.DONE));
         }
         if (request.step() instanceof Step.InstallHistoryRules install) {
-            // Running writes may have begun under the previous rules (H2).
+            // Running writes may have begun under the previous rules (rule install-history-rule-everywhere).
             return leader.cache()
                     .updateMetadata(install.rules()::installIn)
                     .compose(chosen -> leader.cache().awaitRunningTasks())

@@ -60,7 +60,7 @@ final class BackupSession implements WriteObservers.Observer {
 
     void open() {
         leader.observers().add(this);
-        // The database may lack the chosen rows of these keys (B3).
+        // The database may lack the chosen rows of these keys (rule back-up-only-when-verified).
         cache.dirtyKeys().forEach(this::noteDirty);
     }
 
@@ -129,7 +129,7 @@ final class BackupSession implements WriteObservers.Observer {
         return covers(key) ? cache.load(key) : Future.succeededFuture(Optional.empty());
     }
 
-    /** The confirmation proves that no other leader had chosen anything when the request arrived (B1). */
+    /** The confirmation proves that no other leader wrote before the request arrived (rule check-after-the-moment). */
     private Future<BackupResponse> check() {
         boolean changed = !outdated.isEmpty();
         release();
@@ -201,7 +201,7 @@ final class BackupSession implements WriteObservers.Observer {
         return hold.filter(current -> matters(key, row)).map(current -> current.released.future());
     }
 
-    /** A page may contain this row although it is never chosen (B2). */
+    /** A page may contain this row although it is never chosen (rule note-sent-and-chosen-rows). */
     @Override
     public void onSent(Bytes key, Row row) {
         if (matters(key, row)) {
@@ -236,7 +236,7 @@ final class BackupSession implements WriteObservers.Observer {
         }
     }
 
-    /** An anchor outside the prefix matters if its commit applies an intent inside the prefix (B5). */
+    /** An anchor outside the prefix matters if it commits an intent inside it (rule back-up-committed-intents). */
     private boolean matters(Bytes key, Row row) {
         return covers(key)
                 || row.state()

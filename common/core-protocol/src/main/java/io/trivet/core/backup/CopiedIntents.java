@@ -13,7 +13,8 @@ import java.util.TreeMap;
 
 /**
  * The intents that a backup has seen last on its keys. They complete the transactions that were committed at the
- * backup's moment, but not yet applied everywhere (B5). An anchor is applied last, so no such commit is missing (T6).
+ * backup's moment, but not yet applied everywhere (rule back-up-committed-intents). An anchor is applied last, so no
+ * such commit is missing (rule apply-anchor-last).
  */
 final class CopiedIntents {
     private final Map<Bytes, Copied> byKey = new TreeMap<>();

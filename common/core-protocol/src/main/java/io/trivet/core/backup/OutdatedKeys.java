@@ -18,7 +18,7 @@ final class OutdatedKeys {
     /** The estimated size of each key's value. */
     private final Map<Bytes, Integer> waiting = new LinkedHashMap<>();
 
-    /** The keys of the last response. They stay until the gateway confirms that it has arrived (B4). */
+    /** The keys of the last response stay until the gateway confirms its arrival (rule keep-notes-until-confirmed). */
     private final Map<Bytes, Integer> taken = new LinkedHashMap<>();
 
     private long takenBy;

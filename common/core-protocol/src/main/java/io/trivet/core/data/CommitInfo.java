@@ -1,7 +1,7 @@
 package io.trivet.core.data;
 
 /**
- * The facts that all keys of a committed transaction record in their histories (H8).
+ * The facts that all keys of a committed transaction record in their histories (rule one-time-per-transaction).
  *
  * @param time the latest time that one of the keys has proposed
  * @param changedKeys leaves out the deletes of absent keys, because they add no version

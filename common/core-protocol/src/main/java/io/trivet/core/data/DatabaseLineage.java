@@ -5,9 +5,9 @@ import java.util.UUID;
 /**
  * Identifies a worker's database and its progress, in order to detect restored or copied databases.
  *
- * <p>Such a database has lost promises and rows that other nodes rely on (R2). Workers therefore send their lineage
- * with responses and heartbeats, and remember each other's. A starting worker checks its database against those
- * records.
+ * <p>Such a database has lost promises and rows that other nodes rely on (rule detect-restored-databases). Workers
+ * therefore send their lineage with responses and heartbeats, and remember each other's. A starting worker checks its
+ * database against those records.
  *
  * @param incarnation how often a worker has started on this database
  * @param nonce a random number drawn at each start, which distinguishes two copies of one database

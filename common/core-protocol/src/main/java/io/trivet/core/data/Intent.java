@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A transaction's claim on one key. It blocks the key until it is applied or dropped (T1).
+ * A transaction's claim on one key. It blocks the key until it is applied or dropped (rule intent-blocks-key).
  *
- * @param stamp names the intent (T4), and is the ETag of the next value
+ * @param stamp names the intent (rule name-intent-by-stamp), and is the ETag of the next value
  * @param transaction the transaction's id, which also tells its age
  * @param attempt a random number, by which the leader recognizes a repeated request for this intent
  * @param patienceMillis the leader tries to abort the transaction if the intent is still there after this time

@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * The replicated state of a key: everything in its {@link Row} except the stamp.
  *
- * @param etag the stamp of the write that produced the content; it survives restamping (F14)
+ * @param etag the stamp of the write that produced the content; it survives restamping (rule one-etag-per-write)
  * @param version 0 while the key is absent, 1 when it is created, and one more with each change of value or expiry
  * @param expiresAt wall-clock milliseconds, or {@link #NEVER}
  * @param writtenAt wall-clock milliseconds of the last change; a tombstone's grace period starts here
@@ -22,7 +22,7 @@ public record KeyState(
         StoredHistory history) {
     public static final long NEVER = Long.MAX_VALUE;
 
-    /** The {@link #dueAt} of all rows with an intent, and of no other row. A new leader finds them by it (T10). */
+    /** A leader finds intents by this {@link #dueAt}, which only their rows have (rule new-leader-loads-intents). */
     public static final long INTENT_DUE_AT = 0;
 
     /** Creates the state of a key that no transaction has used, and that has no history. */
@@ -117,7 +117,7 @@ public record KeyState(
         return intent().isPresent() ? INTENT_DUE_AT : Math.max(INTENT_DUE_AT + 1, dueAt);
     }
 
-    /** A value does not expire under an intent, because the transaction has seen it (T2). */
+    /** A value does not expire under an intent, because the transaction has seen it (rule intent-keeps-its-row). */
     public boolean isExpired(long wallClockMillis) {
         return isPresent() && expiresAt <= wallClockMillis && intent().isEmpty();
     }

@@ -160,7 +160,7 @@ public record Operation(
         /**
          * A write of a causal session.
          *
-         * @param round the round of this site that carries everything that the session has seen (L14)
+         * @param round the round of this site that carries everything that the session has seen (rule wait-for-causes)
          */
         record Causal(Operation.Action write, long round) implements Operation.Action {}
 

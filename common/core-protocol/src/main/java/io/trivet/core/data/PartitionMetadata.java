@@ -8,15 +8,15 @@ import java.util.Optional;
  *
  * <p>The first three components are the <em>purge watermark</em>: the newest operation id, highest fencing number and
  * highest stamp among all purged keys. Purging a tombstone also removes its operation ids, so a delayed retry could be
- * applied twice (F13). To prevent that, every new row inherits the watermark (R1).
+ * applied twice (rule watermark-before-purge). So every new row inherits the watermark (rule inherit-the-watermark).
  *
  * @param highestStamp shows whether a watcher may have missed a tombstone; stored in the row's ETag field
  * @param fencingFloor every write gets a fencing number above it. A restore raises it. It is stored in the row's
  *     version field.
  * @param sites the plan and the receipts of a linked site; stored as the row's value, and empty without a plan
- * @param historyRules the prefixes whose keys keep a history (H1); stored as the row's history
- * @param expiredUpTo values that expire up to this time have expired, whatever a leader's clock says (E1); stored as
- *     the time of the row
+ * @param historyRules the prefixes whose keys keep a history (rule record-every-change); stored as the row's history
+ * @param expiredUpTo values that expire up to this time have expired, whatever a leader's clock says
+ *     (rule follow-the-stored-time); stored as the time of the row
  */
 public record PartitionMetadata(
         OperationId newestId,

@@ -3,7 +3,7 @@ package io.trivet.core.data;
 import java.util.List;
 import java.util.Optional;
 
-/** Decides from its {@link DatabaseLineage} whether a database was restored or copied (R2). */
+/** Decides by its {@link DatabaseLineage} if a database was restored or copied (rule detect-restored-databases). */
 public final class RestoredDatabaseCheck {
     /** Starts each reason that blames a second process, so that a reader of the reason can tell it from a restore. */
     public static final String SECOND_PROCESS = "another process";

@@ -1,7 +1,7 @@
 package io.trivet.core.data;
 
 /**
- * The decision on one attempt of a transaction. The anchor remembers it under the transaction's id (T8).
+ * The decision on one attempt, which the anchor stores under the transaction's id (rule anchor-remembers-decisions).
  *
  * @param intent the stamp of the anchor's intent, which names the attempt
  */

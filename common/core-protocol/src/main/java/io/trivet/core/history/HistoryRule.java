@@ -9,7 +9,8 @@ import java.time.Duration;
  * @param versions the limit for the earlier versions of each key
  * @param ageMillis how long a version is kept after it was replaced
  * @param since no history is known to be complete before this wall-clock time
- * @param enforcedAgeMillis the age that all partitions are known to follow. It is 0 until all have a new rule (H2).
+ * @param enforcedAgeMillis the age that all partitions are known to follow. It is 0 until all have a new rule
+ *     (rule install-history-rule-everywhere).
  */
 public record HistoryRule(Bytes prefix, int versions, long ageMillis, long since, long enforcedAgeMillis) {
     public static final int MAX_VERSIONS = 100;

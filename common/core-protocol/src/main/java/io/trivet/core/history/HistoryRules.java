@@ -17,7 +17,7 @@ import java.util.Optional;
 /**
  * All history rules of the cluster. Their prefixes do not overlap. Each partition has a copy in its metadata.
  *
- * @param version grows with each change, so that a late message cannot bring older rules back (H3)
+ * @param version grows with each change, so that a late message is ignored (rule accept-only-newer-history-rules)
  */
 public record HistoryRules(long version, List<HistoryRule> all) {
     public static final HistoryRules NONE = new HistoryRules(0, List.of());

@@ -47,7 +47,7 @@ public record VersionList(HistoryRule rule, List<HistoryEntry> entries) {
         return history.isEmpty() ? 0 : decode(history).size() - 1;
     }
 
-    /** Gives the newest version the time and the size of its transaction (H8). */
+    /** Gives the newest version the time and the size of its transaction (rule one-time-per-transaction). */
     public static StoredHistory committed(StoredHistory history, CommitInfo info) {
         List<HistoryEntry> entries = new ArrayList<>(decode(history));
         HistoryEntry newest = entries.remove(entries.size() - 1);
@@ -73,7 +73,7 @@ public record VersionList(HistoryRule rule, List<HistoryEntry> entries) {
         return earlier > rule.versions() + (entries.get(earlier).kind() == HistoryEntry.Kind.UNDO ? 1 : 0);
     }
 
-    /** A version ages from the time of its replacement, because an undo may go back to just before that (H5). */
+    /** A version ages once it is replaced, because an undo may go to just before that (rule age-from-replacement). */
     private static long oldestEndsAt(List<HistoryEntry> entries, HistoryRule rule) {
         return entries.get(Math.min(1, entries.size() - 1)).time() + rule.ageMillis();
     }
@@ -96,7 +96,7 @@ public record VersionList(HistoryRule rule, List<HistoryEntry> entries) {
                         .equals(entries.get(index - 1).state().etag());
     }
 
-    /** Times never fall, unless a clock was set back. Its wrong time must not pass on to later versions (H9). */
+    /** A time falls only if a clock was set back, so that no wrong time passes on (rule version-times-never-fall). */
     public long timeInOrder(long time) {
         return present().time() - time > MAX_SKEW_MILLIS
                 ? time
@@ -126,7 +126,7 @@ public record VersionList(HistoryRule rule, List<HistoryEntry> entries) {
         return new VersionList(rule, List.of(present()));
     }
 
-    /** Returns the write that restores the version, or empty if the revert must be declined (H7). */
+    /** Returns the write that restores the version, or empty to decline the revert (rule revert-only-planned-state). */
     public Optional<Operation.Action> writeFor(Operation.Action.Revert revert, long wallClockMillis) {
         if (present().state().fencingNumber() != revert.from() || present().isLock()) {
             return Optional.empty();

@@ -1,2 +1,2 @@
-/** The earlier versions that a key keeps in its row. docs/internals/history.md explains the rules H1 to H9. */
+/** The earlier versions that a key keeps in its row. docs/internals/history.md explains them. */
 package io.trivet.core.history;

@@ -25,7 +25,7 @@ public final class CausalRequest {
     private final long pauseMillis;
     private final long deadline;
 
-    /** A site that has stored this round of the named site has everything that the session has seen (L13). */
+    /** A site with this round of the named site has all that the session has seen (rule wait-for-session-token). */
     public record Token(SiteId site, long round) {}
 
     /** @param token for the session's next operation; empty if its previous token still applies */
@@ -65,7 +65,7 @@ public final class CausalRequest {
                         : Future.succeededFuture(new Result(result, Optional.empty())));
     }
 
-    /** The session could otherwise see a reply, and then miss the question (L14). */
+    /** The session could otherwise see a reply, and then miss the question (rule wait-for-causes). */
     private Future<Void> awaitCauses(Optional<Row> row) {
         VectorClock rounds =
                 row.map(found -> SharedKeyRules.roundsBefore(found.state())).orElse(VectorClock.NONE);

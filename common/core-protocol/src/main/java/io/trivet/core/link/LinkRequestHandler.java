@@ -68,7 +68,7 @@ public final class LinkRequestHandler {
                 .map(PullPage.EMPTY);
     }
 
-    /** Fails unless the partition follows exactly this plan (L9). */
+    /** Fails unless the partition follows exactly this plan (rule link-only-equal-plans). */
     private static Future<PartitionSharing> sharing(Leader leader, long planHash) {
         return leader.cache()
                 .metadata()
@@ -78,7 +78,7 @@ public final class LinkRequestHandler {
                         .orElseThrow(() -> new LinkException("the partition follows another plan")));
     }
 
-    /** A renewal ends the writes under the previous plan. An old home could otherwise write after this round (L11). */
+    /** A renewal ends the previous plan's writes, so no old home writes after this round (rule new-home-waits). */
     private Future<Void> renewIfDue(Leader leader, PartitionSharing sharing, int partition) {
         long now = leader.leadership().env().scheduler().nowMillis();
         Optional<AgingLog> aged = Optional.ofNullable(logs.get(partition))
@@ -95,7 +95,7 @@ public final class LinkRequestHandler {
                 !leader.leadership().isPaused() && leader.leadership().isVerified(), "the leader is not ready");
         SharedKeyLog log = logOf(leader, sharing, read.partition());
         PullPageBuilder builder = new PullPageBuilder(lane, leader, sharing, log, settings);
-        // A replaced leader would miss the newest changes (L6).
+        // A replaced leader would miss the newest changes (rule round-misses-no-change).
         return leader.confirmation()
                 .request()
                 .compose(confirmed -> builder.read(read))

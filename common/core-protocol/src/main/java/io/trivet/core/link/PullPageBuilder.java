@@ -109,7 +109,7 @@ final class PullPageBuilder {
         });
     }
 
-    /** Adds the page of a witness. Otherwise the other site would never get a row that this disk has lost (D6). */
+    /** Adds a witness's page, so that the other site gets rows that this disk has lost (rule copy-with-a-witness). */
     private Future<List<ReplicaResponse.KeyPage>> storedKeys(int partition, Bytes from) {
         Leadership leadership = leader.leadership();
         Witness witness = leadership.witness();

@@ -50,8 +50,8 @@ public final class PullResponder {
     }
 
     /**
-     * The order matters. No round from this one on may read rows before the source has received what it reports (L7).
-     * A round must also begin before it reads rows (L13).
+     * The order matters. No round from this one on may read rows before the source has received what it reports
+     * (rule purge-only-with-receipts). A round must also begin before it reads rows (rule wait-for-session-token).
      *
      * @param isLate ends the response early. A slow site would otherwise never answer within the timeout.
      */

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Pulls the changed rows of one other site under one plan, whichever site wrote them (L5). Several nodes may run the
- * same link at once without harm.
+ * Pulls the changed rows of one other site under one plan, whichever site wrote them (rule forward-rows-of-all-sites).
+ * Several nodes may run the same link at once without harm.
  */
 final class SiteLink {
     /** Many merges at once share their commits. The size of a response bounds their bytes. */
@@ -39,7 +39,7 @@ final class SiteLink {
     private Optional<Report> waiting = Optional.empty();
     private long askedAt;
 
-    /** The rows that the source had received before a round. They count only once that round is complete here (L7). */
+    /** The source's rows from before a round count once that round is complete here (rule purge-only-with-receipts). */
     private record Report(long round, List<Ballot> received, long askedAt) {}
 
     SiteLink(

@@ -86,7 +86,7 @@ public record SiteRecords(Function<GatewayRequest, Future<GatewayResult>> gatewa
                 : replace(linkKey(source, self), encoded, unchanged);
     }
 
-    /** A site that joins again must not trust the progress of its earlier life (L10). */
+    /** A site that joins again must not trust the progress of its earlier life (rule rejoin-as-new-site). */
     public static Bytes linkKey(SiteId source, SiteId self) {
         return SitePlan.reservedKey("link/" + source + "/" + self);
     }

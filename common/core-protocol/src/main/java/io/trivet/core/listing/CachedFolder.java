@@ -34,19 +34,19 @@ final class CachedFolder {
         this.bytes = BYTES_PER_FOLDER + prefix.length();
     }
 
-    /** False if another leader may have written since the folder was loaded (N11). */
+    /** False if another leader may have written since the folder was loaded (rule folder-needs-same-leaders). */
     boolean serves(LaneQuery query) {
         return (hasValues || !query.includeValues()) && leaders.serves(query.partitions());
     }
 
-    /** Adds the keys from the database, except those for which a row was chosen during the query (N10). */
+    /** Adds the database's keys, except those written during the query (rule observe-before-loading-folder). */
     void load(List<ListedKey> stored) {
         stored.stream().filter(item -> !items.containsKey(item.key())).forEach(this::put);
     }
 
     /** @param chosen empty if the key has no row */
     void update(Bytes key, Optional<Row> chosen) {
-        // The transaction of an intent may commit before the next row of this key is chosen (N12).
+        // An intent may commit before the next row of this key is chosen (rule folder-waits-for-intents).
         boolean hasIntent = chosen.flatMap(row -> row.state().intent()).isPresent();
         if (hasIntent || !loaded.future().isComplete()) {
             put(ListedKey.doubtful(key));

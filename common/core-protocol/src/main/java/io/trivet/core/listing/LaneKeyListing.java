@@ -140,7 +140,7 @@ public final class LaneKeyListing {
         private final Set<ListedKey> entries = new LinkedHashSet<>();
         private final long deadline = scheduler.nowMillis() + MAX_SCAN_MILLIS;
 
-        /** Overrides the present state of keys in a snapshot (N3). It grows during the scan. */
+        /** Overrides the present state of keys in a snapshot (rule list-the-marked-state). It grows during the scan. */
         private final Map<Bytes, Optional<ListedKey>> replaced;
 
         private boolean hasDecidedExpiry;

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Keeps the marks of one lane, and limits how long they hold writes. docs/internals/lists.md has the rules. */
+/** Keeps the marks of one lane, and limits how long they hold writes. docs/internals/rules.md has the rules. */
 final class LaneSnapshots {
     private static final long MAX_BYTES = 16 << 20;
     private static final int BYTES_PER_MARK = 16 << 10;
@@ -79,7 +79,7 @@ final class LaneSnapshots {
         return new SnapshotMark.Answer(unchanged, Math.max(0, waitEnd - scheduler.nowMillis()));
     }
 
-    /** Returns the marked state of the keys that have changed since, or empty if a change may have gone unseen (N4). */
+    /** Returns the marked state of the changed keys, or empty if one may be unseen (rule mark-needs-same-leader). */
     Optional<Map<Bytes, Optional<ListedKey>>> replacedKeys(LaneQuery query) {
         return Optional.ofNullable(marks.get(query.snapshotId()))
                 .filter(mark -> mark.query.partitions().equals(query.partitions()))
@@ -195,13 +195,13 @@ final class LaneSnapshots {
             count(BYTES_PER_KEY + shown.map(ListedKey::bytes).orElse(key.length()));
         }
 
-        /** Other lists may now leave out a value that had not expired at the mark, without a write of its key (E4). */
+        /** Other lists may now omit an unwritten value that the mark saw as live (rule stored-time-changes-marks). */
         private boolean endsValues(Bytes key, Row next) {
             return key.equals(PartitionMetadata.KEY)
                     && PartitionMetadata.of(Optional.of(next)).expiredUpTo() > Collections.min(times.values());
         }
 
-        /** An earlier write may have renewed the value, and another site's version may outlive it (N5). */
+        /** An earlier write may renew the value, or another site's version outlive it (rule prove-expiry-at-mark). */
         private static boolean provesExpiry(KeyState next, KeyState expired) {
             return next.writtenAt() >= expired.expiresAt()
                     && SharedKeyRules.conflicts(expired.clock().shared(), 0) == 0;
@@ -225,7 +225,7 @@ final class LaneSnapshots {
 
         /** Transactions that already have their anchor among these keys go on, so that their intents end. */
         private boolean mustWait(Operation operation) {
-            // A reader must not cost an owner its lock or key (N7).
+            // A reader must not cost an owner its lock or key (rule hold-renewals-briefly).
             boolean renews = operation.action() instanceof Action.OnLock || operation.action() instanceof Action.Touch;
             if (renews
                     && scheduler.nowMillis() - holdStart
@@ -239,7 +239,7 @@ final class LaneSnapshots {
                     : !operation.isRead() && !(operation.action() instanceof TransactionStep);
         }
 
-        /** An expiry needs no operation. Reads wait behind it, so a long hold would look like a dead leader (N8). */
+        /** Reads wait behind an expiry, so a long hold would look like a dead leader (rule hold-expiry-briefly). */
         @Override
         public Optional<Future<Void>> holdOn(Bytes key, Row next) {
             long now = scheduler.wallClockMillis();

@@ -44,7 +44,7 @@ final class LeaderGroup {
         }
     }
 
-    /** A list also needs the time up to which values have expired (E1). */
+    /** A list also needs the time up to which values have expired (rule follow-the-stored-time). */
     static boolean isVerified(Leader leader) {
         boolean knowsMetadata = leader.cache().isKnown(PartitionMetadata.KEY);
         return leader.leadership().isLeading() && leader.leadership().isVerified() && knowsMetadata;
@@ -78,7 +78,7 @@ final class LeaderGroup {
         return skipped.isEmpty() && partitions.equals(requested) && isUnchanged();
     }
 
-    /** Whether no other leader can have written (N11). An equal ballot would not prove that during a renewal. */
+    /** Whether no other leader has written. In a renewal, a ballot is not proof (rule folder-needs-same-leaders). */
     boolean isUnchanged() {
         for (int i = 0; i < leaders.size(); i++) {
             if (leaders.get(i).observers().generation() != generations.get(i)) {

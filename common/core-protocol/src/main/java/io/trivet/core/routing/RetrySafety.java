@@ -98,7 +98,7 @@ final class RetrySafety {
 
     /**
      * Whether the client may see this reply. Without {@code mayBeDuplicate}, the leader does not record a decline.
-     * Another open attempt could then be applied after the client saw the decline, so it is held back (F4).
+     * Another open attempt could then be applied after the decline, so it is held back (rule hold-back-declines).
      */
     boolean mayReturn(Attempt attempt, WriteReply reply) {
         boolean othersOpen = openAttempts.size() > (openAttempts.contains(attempt) ? 1 : 0);

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * so every leader of the partition knows it before it writes.
  *
  * @param installedUnder the ballot that stored the plan. Writes of this ballot may still follow the previous plan.
- * @param homeUpTo this site may write the prefixes whose home it has become up to this version of the plan (L11)
+ * @param homeUpTo this site may write the prefixes whose home it became up to this plan version (rule new-home-waits)
  * @param purgedHomeNumber the highest fencing number of a purged key with a home. Other keys must not inherit it,
  *     because a restore would lower their numbers again.
  * @param receipts only those under this plan
@@ -31,7 +31,7 @@ public record PartitionSharing(
     /**
      * Another site has all rows of the partition below this ballot. This site has since merged a whole round of it.
      *
-     * @param round that round. Rows from earlier rounds may be older than a purged tombstone (L8).
+     * @param round that round. Rows of earlier rounds may predate a purge (rule refuse-rounds-before-receipt).
      */
     public record Receipt(Ballot ballot, long round) {}
 

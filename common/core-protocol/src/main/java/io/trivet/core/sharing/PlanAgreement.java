@@ -75,7 +75,7 @@ public final class PlanAgreement {
 
     /**
      * Returns the plan with which this site stops being a home, if a linked site has removed it and has chosen another
-     * home (L15). A site that has only left shares nothing, so it takes no home away.
+     * home (rule removed-home-gives-up). A site that has only left shares nothing, so it takes no home away.
      */
     public static Optional<SitePlan> yieldHomes(SiteOffer own, Collection<SiteOffer> offers) {
         SitePlan plan = own.plan();
@@ -104,7 +104,7 @@ public final class PlanAgreement {
                 .map(home -> own.sites().containsKey(home) ? home : remover);
     }
 
-    /** A site that has gone on without the others has purged tombstones that they lack. It must join again (L10). */
+    /** A site that went on alone has purged tombstones that the others lack (rule rejoin-as-new-site). */
     private static SortedMap<SiteId, String> remaining(SitePlan newest, Map<String, SiteOffer> offers) {
         SortedMap<SiteId, String> sites = new TreeMap<>(newest.sites());
         sites.keySet().removeIf(site -> {
@@ -115,7 +115,7 @@ public final class PlanAgreement {
         return sites;
     }
 
-    /** After a break, a site's copies count as its own writes. They would bring deleted keys back (L10). */
+    /** After a break, a site's copies count as its writes, and would revive deleted keys (rule rejoin-as-new-site). */
     private static void requireNoStaleCopies(SiteOffer offer, SitePlan next) {
         String cluster = offer.proposal().cluster();
         SiteId after = next.siteOf(cluster).orElseThrow();

@@ -21,7 +21,7 @@ public record ProposedPlan(
         String self, String cluster, SortedMap<String, List<String>> urls, SortedMap<String, Optional<String>> homes) {
     public static final ProposedPlan NONE = new ProposedPlan("", "", new TreeMap<>(), new TreeMap<>());
 
-    /** A restore or a recovery changes the identity, because the cluster may have lost writes (L10). */
+    /** A restore or a recovery changes the identity, because writes may be lost (rule rejoin-as-new-site). */
     public static String identityOf(ClusterMap map) {
         return map.clusterId() + "/" + map.recoveredInVersion();
     }
@@ -44,7 +44,7 @@ public record ProposedPlan(
 
     /**
      * Throws an {@link IllegalArgumentException} with a reason for the operator, unless this site may bring the keys
-     * that it has in a new prefix. Only the operator knows whether they are old copies from a backup (L10).
+     * that it has in a new prefix. Only the operator knows if they are copies from a backup (rule rejoin-as-new-site).
      */
     public void checkExistingKeys(String prefix, boolean keepKeys) {
         String found = "This site has keys in the prefix '" + prefix + "'";

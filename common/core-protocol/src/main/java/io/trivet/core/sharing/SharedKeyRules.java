@@ -60,9 +60,11 @@ public record SharedKeyRules(PartitionSharing partition, SitePlan.Prefix prefix)
     }
 
     /**
-     * The numbers of a home exceed those of all earlier homes, even if their last writes were lost (L12).
+     * The numbers of a home exceed those of earlier homes, even of their lost writes
+     * (rule home-owns-expiry-and-numbers).
      *
-     * @param restoreFloor tells two restores of one backup apart, which get the same version of the plan (L16)
+     * @param restoreFloor tells two restores of one backup apart, which get the same version of the plan
+     *     (rule restore-skips-plan-versions)
      */
     public long fencingFloor(long restoreFloor) {
         return isAtHome() ? firstNumberOf(prefix.homeSince()) + restoreFloor / RESTORE_FLOOR_DIVISOR : 0;
@@ -124,7 +126,7 @@ public record SharedKeyRules(PartitionSharing partition, SitePlan.Prefix prefix)
         return replace(SharedRow.NONE, count, state.content(), state.writtenAt(), state.expiresAt());
     }
 
-    /** A write replaces all versions that this site holds (L1). */
+    /** A write replaces all versions that this site holds (rule keep-concurrent-versions). */
     private SharedRow replace(SharedRow row, long count, KeyState.Content content, long writtenAt, long expiresAt) {
         List<Version> versions = content instanceof KeyState.Content.Value value
                 ? List.of(new Version(partition.self(), count, writtenAt, expiresAt, value))
@@ -147,7 +149,8 @@ public record SharedKeyRules(PartitionSharing partition, SitePlan.Prefix prefix)
 
     /**
      * Returns the shared bytes of the row after a touch, or empty if its conflict is too large. Only a new version can
-     * carry the new expiry to other sites. It keeps the time and all other values, so it hides no later write (L3).
+     * carry the new expiry to other sites. It keeps the time and all other values, so it hides no later write
+     * (rule expire-or-touch-one-version).
      */
     public Optional<Bytes> touch(KeyState before, long count, long causalRound) {
         SharedRow row = read(before);
@@ -170,7 +173,10 @@ public record SharedKeyRules(PartitionSharing partition, SitePlan.Prefix prefix)
         return Optional.of(SiteCodec.encode(new StoredVersions(validFrom(), hidden, Optional.of(shown))));
     }
 
-    /** Returns empty if the row is malformed, belongs to another plan (L9), or may predate a purge (L8). */
+    /**
+     * Returns empty if the row is malformed, belongs to another plan (rule link-only-equal-plans), or may predate a
+     * purge (rule refuse-rounds-before-receipt).
+     */
     public Optional<SharedRow> admit(Operation.Action.Merge merge) {
         return SiteCodec.decodePulled(merge.pulled())
                 .filter(pulled -> pulled.planHash() == partition.planHash())
@@ -184,7 +190,7 @@ public record SharedKeyRules(PartitionSharing partition, SitePlan.Prefix prefix)
         return withoutEarlierHomes(read(state).merge(theirs)).isWithinLimits();
     }
 
-    /** Returns empty if nothing changes. Storing such a row would send it back and forth forever (L4). */
+    /** Returns empty if nothing changes, or the row would echo forever (rule drop-only-covered-versions). */
     public Optional<Change> merge(KeyState state, SharedRow theirs, long wallClockMillis) {
         SharedRow own = read(state);
         SharedRow merged = withoutEarlierHomes(own.merge(theirs));
@@ -206,7 +212,7 @@ public record SharedKeyRules(PartitionSharing partition, SitePlan.Prefix prefix)
         return due ? Optional.of(change(state, row, wallClockMillis)) : Optional.empty();
     }
 
-    /** A copy only hides an expired version. Its fast clock could otherwise end a lock at the home (L12). */
+    /** A copy only hides an expired version, or its fast clock could end a lock (rule home-owns-expiry-and-numbers). */
     private SharedRow withoutExpired(SharedRow row, long wallClockMillis) {
         boolean mayExpire = prefix.home().isEmpty() || isAtHome();
         return row.without(version -> mayExpire && version.isExpired(wallClockMillis));
@@ -223,7 +229,7 @@ public record SharedKeyRules(PartitionSharing partition, SitePlan.Prefix prefix)
                 !row.versions().equals(read(before).versions()) || !content.equals(before.content()));
     }
 
-    /** A site that lacks the tombstone would send the deleted value back (L7). */
+    /** A site that lacks the tombstone would send the deleted value back (rule purge-only-with-receipts). */
     public boolean mayPurge(Row tombstone) {
         return read(tombstone.state()).versions().isEmpty()
                 && partition.plan().sitesBesides(partition.self()).stream()

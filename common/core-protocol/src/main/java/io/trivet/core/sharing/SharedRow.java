@@ -11,11 +11,11 @@ import java.util.stream.Stream;
  * The state of a shared key that sites exchange. Merging gives the same result in any order, and with any repetition.
  *
  * @param clock the newest write of each site that this row has seen
- * @param after the rounds that a causal read must wait for (L14)
+ * @param after the rounds that a causal read must wait for (rule wait-for-causes)
  * @param versions empty for a deleted key, and several after a conflict. Only a touch gives a site more than one.
  */
 public record SharedRow(VectorClock clock, VectorClock after, List<Version> versions) {
-    /** A new row inherits no clock. It would otherwise claim writes that it never saw, and remove them (L2). */
+    /** A new row inherits no clock, or it would remove writes that it never saw (rule count-by-fencing-number). */
     public static final SharedRow NONE = new SharedRow(VectorClock.NONE, VectorClock.NONE, List.of());
 
     /** The highest MAX_VALUE_SIZE and the clocks. It also fits the versions of each site in a prefix without a home. */
@@ -29,7 +29,7 @@ public record SharedRow(VectorClock clock, VectorClock after, List<Version> vers
         versions = versions.stream().sorted(Version.ORDER).toList();
     }
 
-    /** Keeps a version unless the other row has seen it and no longer holds it (L4). */
+    /** Keeps a version unless the other row has seen it and no longer holds it (rule drop-only-covered-versions). */
     SharedRow merge(SharedRow other) {
         Stream<Version> own = versions.stream().filter(version -> other.holds(version) || !other.clock.covers(version));
         Stream<Version> unseen = other.versions.stream().filter(version -> !clock.covers(version));

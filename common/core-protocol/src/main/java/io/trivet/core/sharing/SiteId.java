@@ -3,7 +3,7 @@ package io.trivet.core.sharing;
 import java.util.Comparator;
 
 /**
- * One life of a site. A site that has lost data joins again with a new id, because it would repeat its counts (L10).
+ * One life of a site. After losing data, it needs a new id, or it would repeat its counts (rule rejoin-as-new-site).
  *
  * @param joinedIn the version of the plan that added the site
  */

@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The sites and the key prefixes that they share. Rows move only between sites with equal plans (L9).
+ * The sites and the key prefixes that they share. Rows move only between equal plans (rule link-only-equal-plans).
  *
- * @param sites each with the identity of its cluster, which changes when the cluster is restored or recovered (L10)
+ * @param sites each with the identity of its cluster, which a restore or a recovery changes (rule rejoin-as-new-site)
  */
 public record SitePlan(int version, SortedMap<SiteId, String> sites, List<Prefix> prefixes) {
     public static final SitePlan NONE = new SitePlan(0, new TreeMap<>(), List.of());
@@ -25,13 +25,13 @@ public record SitePlan(int version, SortedMap<SiteId, String> sites, List<Prefix
     public static final int MAX_SITES = 5;
     public static final int MAX_PREFIXES = 100;
 
-    /** Each version has its own range of fencing numbers, and they must stay below 2^53 (L12). */
+    /** Each version has its own range of fencing numbers, all below 2^53 (rule home-owns-expiry-and-numbers). */
     public static final int MAX_VERSION = 7_000;
 
     /** A site keeps its own records under this prefix. It is not valid UTF-8, so no client can name these keys. */
     public static final Bytes RESERVED = Bytes.of(new byte[] {(byte) 0xFF});
 
-    /** The lost sites may have changed their plan this often after the backup (L16). */
+    /** The lost sites may have changed their plan this often after the backup (rule restore-skips-plan-versions). */
     private static final int VERSIONS_AFTER_BACKUP = 20;
 
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
@@ -79,7 +79,7 @@ public record SitePlan(int version, SortedMap<SiteId, String> sites, List<Prefix
         return new SitePlan(version + 1, nextSites, nextPrefixes);
     }
 
-    /** Skips the versions that the lost sites have used, because a home's fencing numbers follow from them (L16). */
+    /** Skips the lost sites' versions, because fencing numbers follow from them (rule restore-skips-plan-versions). */
     public SitePlan afterRestore(int savedVersion) {
         int used = Math.min(savedVersion + VERSIONS_AFTER_BACKUP, MAX_VERSION);
         return isEmpty() && version < used ? new SitePlan(used, sites, prefixes) : this;

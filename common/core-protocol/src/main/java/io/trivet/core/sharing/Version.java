@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * One write of a shared key that no other write has replaced. Its site and its count identify it.
  *
- * @param count the key's fencing number at that site, after the write (L2)
+ * @param count the key's fencing number at that site, after the write (rule count-by-fencing-number)
  * @param writtenAt only chooses which of several versions a read shows. It never decides a merge.
  */
 public record Version(SiteId site, long count, long writtenAt, long expiresAt, KeyState.Content.Value value) {

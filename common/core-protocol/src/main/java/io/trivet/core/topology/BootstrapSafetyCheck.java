@@ -12,7 +12,7 @@ import java.util.UUID;
  *
  * <p>Every configured map voter must be up with its own database, and no discovered worker may belong to a cluster. A
  * majority is not enough: two voters that lost their disks could then start a second cluster beside the existing one
- * (R9).
+ * (rule bootstrap-with-all-voters).
  */
 public final class BootstrapSafetyCheck {
     private BootstrapSafetyCheck() {}

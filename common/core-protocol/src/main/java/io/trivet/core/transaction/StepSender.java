@@ -48,7 +48,7 @@ final class StepSender {
             return result;
         }
 
-        /** Every other step only leaves an intent behind, which its leader will drop (T9). */
+        /** Every other step only leaves an intent, which its leader will drop (rule commit-unknown-until-proven). */
         boolean mayHaveCommitted() {
             return commit && result instanceof GatewayResult.Unknown;
         }

@@ -80,7 +80,7 @@ final class TransactionAttempt {
                 return replay(earlier.reply()).map(Optional::of);
             }
             seen.put(anchor, StepSender.outcome(first, Observed.class));
-            // The other intents name the anchor's intent, so they cannot exist before it is chosen (T3).
+            // The other intents name the anchor's intent, so it must be chosen before them (rule anchor-intent-first).
             return observeOtherKeys(Optional.of(nameAt(anchor)))
                     // An abort frees the claimed keys before their patience ends.
                     .onFailure(unserved -> {
@@ -127,7 +127,7 @@ final class TransactionAttempt {
                 });
     }
 
-    /** ETags would miss a key that is created and deleted between the reads (T7). */
+    /** ETags would miss a key that is created and deleted between the reads (rule read-again-after-claims). */
     private static boolean isChanged(Observed first, Observed second) {
         return first.fencingNumber() != second.fencingNumber();
     }
@@ -157,7 +157,7 @@ final class TransactionAttempt {
             if (ended.fate() == Fate.FORGOTTEN && decide.isCommit()) {
                 return Optional.of(new TransactionOutcome.Undecided(new GatewayResult.Unknown(steps.id())));
             }
-            // The decision of another attempt does not confirm what this attempt has seen (T9).
+            // Another attempt's decision does not confirm what this one has seen (rule commit-unknown-until-proven).
             boolean confirmed = ended.fate() == Fate.REMOVED
                     || remembered
                             && ended.decision()
@@ -167,7 +167,7 @@ final class TransactionAttempt {
         });
     }
 
-    /** The intents block their keys, so the latest proposed time fits the order of every key (H8). */
+    /** Intents block their keys, so the latest proposed time fits every key's order (rule one-time-per-transaction). */
     private CommitInfo commitInfo() {
         long time =
                 seen.values().stream().mapToLong(Observed::proposedTime).max().orElseThrow();

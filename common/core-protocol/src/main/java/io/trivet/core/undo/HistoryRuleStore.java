@@ -48,7 +48,7 @@ public record HistoryRuleStore(Function<GatewayRequest, Future<GatewayResult>> g
 
     /**
      * Succeeds once no leader can write without these rules. After a failure, only some partitions may follow them. The
-     * stored rules never promise more than the partitions do (H2), so you can simply repeat the change.
+     * stored rules never promise more than the partitions do (rule install-history-rule-everywhere), so you can retry.
      */
     public Future<HistoryRules> replace(
             Stored before, List<HistoryRule> rules, PartitionMetadataUpdate partitions, LongSupplier millisLeft) {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests how long a lane rests after a hold (N6). */
+/** Tests how long a lane rests after a hold (rule rest-after-hold). */
 final class LaneSnapshotsTest {
     private static final Ballot BALLOT = Ballot.of(1, 1, 1);
     private static final ClusterMap MAP = ConsensusFixtures.map(1);

@@ -67,7 +67,7 @@ record DamagedWorkers(NodeCluster cluster, SeededRandom random) {
         }
     }
 
-    /** D9: a worker gives up its database only while all other voters of its partitions have theirs. */
+    /** A worker gives up its database only while all other voters have theirs (rule never-refill-together). */
     static void checkSettingAside(NodeCluster cluster, SimNode worker) {
         ClusterMap map = cluster.map();
         int number = worker.number().orElseThrow();
@@ -78,6 +78,7 @@ record DamagedWorkers(NodeCluster cluster, SeededRandom random) {
                 .filter(voter -> cluster.worker(voter).isEmpty())
                 .findFirst()
                 .ifPresent(lost -> cluster.invariants()
-                        .report("D9: " + worker + " gives up its database, although worker " + lost + " has done so"));
+                        .report("rule never-refill-together: " + worker + " gives up its database, although worker "
+                                + lost + " has done so"));
     }
 }

@@ -92,7 +92,10 @@ public final class SimNode implements ClientGateway {
         }
     }
 
-    /** Some workers have {@code DATA_DIR}. They never have two processes, and confirm from memory (F11). */
+    /**
+     * Some workers have {@code DATA_DIR}. They never have two processes, and confirm from memory
+     * (rule check-fence-before-confirming).
+     */
     boolean locksDatabase() {
         return index % 3 == 2;
     }

@@ -80,7 +80,9 @@ final class SimNodeProcess {
         membership.maps().onNewer(map -> cluster.onMap(machine, map));
         membership.maps().onNewer(map -> {
             if (map.clusterVersion() > membership.maps().release().highest()) {
-                cluster.invariants().report("U1: " + machine + " uses a map that its release does not support");
+                cluster.invariants()
+                        .report("rule cluster-version-never-falls: " + machine
+                                + " uses a map that its release does not support");
             }
         });
     }

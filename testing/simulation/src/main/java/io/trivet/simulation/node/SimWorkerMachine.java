@@ -71,12 +71,14 @@ final class SimWorkerMachine implements WorkerMachine {
         }
     }
 
-    /** Rule U4. The next release may write anything in its own formats once the lane has the finalized map. */
+    /** The next release may use its own formats once the lane has the finalized map (rule store-version-before-use). */
     private void checkVersionIsStored(Future<?> commit) {
         if (usesNextFormats) {
             commit.onSuccess(done -> {
                 if (database.node().clusterVersion < UpgradeWorkload.NEXT.highest() && !node.isRestored()) {
-                    cluster.invariants().report("U4: " + node + " commits before it has stored the cluster version");
+                    cluster.invariants()
+                            .report("rule store-version-before-use: " + node
+                                    + " commits before it has stored the cluster version");
                 }
             });
         }
@@ -99,7 +101,7 @@ final class SimWorkerMachine implements WorkerMachine {
         membership.exitAsMisfit("the database does not fit " + membership.maps().release());
     }
 
-    /** Returns empty if the release does not fit the database (U3). */
+    /** Returns empty if the release does not fit the database (rule exit-on-unsupported-version). */
     private Optional<WorkerDatabase.StartState> recordStart() {
         SimNodeRow row = database.node();
         if (!membership.maps().release().fits(row.clusterVersion)) {

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 
 /**
  * An operator upgrades all nodes under load, rolls some back, upgrades these again and finalizes. The operator also
- * tries to finalize too early, and to roll back too late. The ids name rules in docs/internals/upgrades.md.
+ * tries to finalize too early, and to roll back too late.
  *
  * @param stepMillis how long the operator waits for a node to leave or to return
  */
@@ -25,7 +25,7 @@ record UpgradeWorkload(NodeCluster cluster, SeededRandom random, int stepMillis)
     private static final int INSTALL_MILLIS = 800;
     private static final int FINALIZE_MILLIS = 15_000;
 
-    /** Rule U2. Call this for each new map, before the cluster knows it. */
+    /** Checks rule finalize-only-with-all-nodes. Call this for each new map, before the cluster knows it. */
     static void checkFinalization(NodeCluster cluster, ClusterMap map) {
         if (map.clusterVersion() < NEXT.highest() || cluster.map().clusterVersion() == NEXT.highest()) {
             return;
@@ -34,7 +34,8 @@ record UpgradeWorkload(NodeCluster cluster, SeededRandom random, int stepMillis)
                 .filter(worker -> worker.state() != WorkerInfo.State.REMOVED)
                 .flatMap(worker -> cluster.worker(worker.number()).stream())
                 .filter(worker -> !worker.hadNextRelease())
-                .forEach(worker -> cluster.invariants().report("U2: a finalization shuts out " + worker));
+                .forEach(worker -> cluster.invariants()
+                        .report("rule finalize-only-with-all-nodes: a finalization shuts out " + worker));
     }
 
     void run() {
@@ -108,7 +109,10 @@ record UpgradeWorkload(NodeCluster cluster, SeededRandom random, int stepMillis)
         }
     }
 
-    /** Rule U3. These nodes get the next release only if they exit, and the cluster cannot heal without them. */
+    /**
+     * These nodes get the next release only if they exit (rule exit-on-unsupported-version), and the cluster cannot
+     * heal without them.
+     */
     void rollBackTooLate() {
         random.pick(cluster.workers()).install(PREVIOUS);
         cluster.nodes().stream()

@@ -32,7 +32,8 @@ import java.util.TreeMap;
 
 /**
  * Schedules in which a site is removed or restored. Most bring an old copy of a key that the other site has deleted and
- * purged (L10). One touches an old copy (L3). The script plays the operators, controllers and links of both sites.
+ * purged (rule rejoin-as-new-site). One touches an old copy (rule expire-or-touch-one-version). The script plays the
+ * operators, controllers and links of both sites.
  */
 final class RejoinScenarios {
     private static final String KEY = "k";
@@ -75,7 +76,7 @@ final class RejoinScenarios {
         return sites.rejoin(sites.us, KEY, "b");
     }
 
-    /** The home eu is removed, and keeps running. Its controller then reads the offer of the new home (L15). */
+    /** The removed home eu keeps running, and then reads the offer of the new home (rule removed-home-gives-up). */
     static Optional<String> removedHomeWrites() {
         Site eu = new Site("eu", "1");
         Site us = new Site("us", "2");
@@ -87,7 +88,10 @@ final class RejoinScenarios {
                 : Optional.empty();
     }
 
-    /** The clock of the copy runs ahead, so the key seems expired there. The home then pulls the copy's row (L12). */
+    /**
+     * The clock of the copy runs ahead, so the key seems expired there. The home then pulls the copy's row
+     * (rule home-owns-expiry-and-numbers).
+     */
     static Optional<String> copyWithFastClock() {
         Site home = new Site("eu", "1");
         Site copy = new Site("us", "2");
@@ -102,7 +106,10 @@ final class RejoinScenarios {
         return home.hasKey() ? Optional.empty() : Optional.of("a key has expired early at its home");
     }
 
-    /** The home moves twice after the backup. Then all sites are lost, and the backup is restored twice (L16). */
+    /**
+     * The home moves twice after the backup. Then all sites are lost, and the backup is restored twice
+     * (rule restore-skips-plan-versions).
+     */
     static Optional<String> allSitesRestored() {
         Site eu = new Site("eu", "1");
         Site us = new Site("us", "2");

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Schedules for the histories of keys. The ids name the rules in docs/internals/history.md. */
+/** Schedules for the histories of keys. */
 final class UndoScenarios {
     private static final String KEY = "k";
     private static final int AGE_MILLIS = 400_000;
@@ -37,7 +37,7 @@ final class UndoScenarios {
         cluster.leadAndPut(A, KEY, "1");
     }
 
-    /** H2: a write is on its way to the replicas while the rule is installed. */
+    /** A write is on its way to the replicas while the rule is installed (rule install-history-rule-everywhere). */
     Optional<String> writeDuringInstallation() {
         cluster.hold(message -> message.request() instanceof ReplicaRequest.Accept accept
                 && !accept.entries().get(0).key().isEmpty());
@@ -50,7 +50,7 @@ final class UndoScenarios {
                 .filter(text -> early && ScriptedWorker.isDone(write));
     }
 
-    /** H3: the message of an earlier change arrives last. */
+    /** The message of an earlier change arrives last (rule accept-only-newer-history-rules). */
     Optional<String> lateRules() {
         install(2, RULE);
         install(1);
@@ -58,7 +58,7 @@ final class UndoScenarios {
         return expect("[=1, =2]");
     }
 
-    /** H4: a transaction claims its key before the rule, and commits after it. */
+    /** A transaction claims its key before the rule, and commits after it (rule intent-holds-next-history). */
     Optional<String> intentBeforeRule() {
         OperationOutcome claimed = run(new TransactionStep.WriteIntent(
                 1, 10_000, Optional.empty(), Optional.of(put("2", "")), TransactionStep.Query.NOTHING));
@@ -68,7 +68,10 @@ final class UndoScenarios {
         return expect("[=1, =2]");
     }
 
-    /** H5 and H6: the oldest version of a deleted key ages, while a newer one is still needed. */
+    /**
+     * The oldest version of a deleted key ages, while a newer one is still needed (rules age-from-replacement and
+     * history-prevents-purge).
+     */
     Optional<String> agingTombstone() {
         install(1, RULE);
         run(put("2", ""));
@@ -81,7 +84,7 @@ final class UndoScenarios {
         });
     }
 
-    /** H7: none of these reverts may change the key. The fencing numbers count the writes. */
+    /** None of these reverts may change the key (rule revert-only-planned-state). Fencing numbers count the writes. */
     Optional<String> forbiddenReverts() {
         install(1, RULE);
         run(new Action.Put(Bytes.utf8("2"), "", 1_000));
@@ -97,7 +100,10 @@ final class UndoScenarios {
         return expect("[=1, =2, =3, =4, =5]");
     }
 
-    /** H9: a transaction gets its time from a leader whose clock is ahead, and a single write follows at once. */
+    /**
+     * A transaction gets its time from a leader whose clock is ahead, and a single write follows at once
+     * (rule version-times-never-fall).
+     */
     Optional<String> writeAfterFasterClock() {
         install(1, RULE);
         StepReply.Observed claimed = (StepReply.Observed) run(new TransactionStep.WriteIntent(

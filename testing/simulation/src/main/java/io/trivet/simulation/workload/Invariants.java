@@ -163,7 +163,7 @@ public final class Invariants {
                 .computeIfAbsent(row.stamp(), s -> new SentRow(row));
         Ballot promised = promises.getOrDefault(partition, Map.of()).getOrDefault(worker, Ballot.NONE);
         boolean below = row.stamp().ballot().isBelow(promised);
-        // A sync copies the last good row without knowing whether it was chosen (D7).
+        // A sync copies the last good row without knowing whether it was chosen (rule sync-last-good-row).
         boolean mayBeLastGoodRow =
                 !damage.damagedWorkers(partition, entry.key()).isEmpty();
         if (below && !sent.chosen && !isPurged(register, row) && !mayBeLastGoodRow) {
@@ -186,7 +186,8 @@ public final class Invariants {
 
     /**
      * After an aborted or redirected replica change, a row may have no quorum in its own config. It counts as chosen if
-     * a majority of a later config's voters has it, because every later quorum and every sync finds it (R17).
+     * a majority of a later config's voters has it, because every later quorum and every sync finds it
+     * (rule learn-rows-of-this-epoch).
      */
     private boolean isHeldByLaterQuorum(int partition, SentRow sent, Ballot promised) {
         int epoch = sent.row.stamp().ballot().epoch();

@@ -81,7 +81,10 @@ public final class VersionCheck {
                 .map(problem -> "the history of " + key + " " + row + " " + problem + ": " + entries);
     }
 
-    /** Every moment has whole transactions if each call has one time, and if no key's times fall (H8, H9). */
+    /**
+     * Every moment has whole transactions if each call has one time, and if no key's times fall
+     * (rules one-time-per-transaction and version-times-never-fall).
+     */
     private Optional<String> checkTimes(List<HistoryEntry> entries) {
         long previous = 0;
         for (HistoryEntry entry : entries) {

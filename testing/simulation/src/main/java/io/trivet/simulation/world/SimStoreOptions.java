@@ -16,7 +16,10 @@ public record SimStoreOptions(int lanes, int maxInFlight, int maxBatch, Set<Flaw
         UNFENCED,
         COMMITS_UNFENCED,
         READS_UNFENCED,
-        /** {@link SimStore#checkFence()} succeeds without asking the database. Only a lock makes that safe (F11). */
+        /**
+         * {@link SimStore#checkFence()} succeeds without asking the database. Only a lock makes that safe
+         * (rule check-fence-before-confirming).
+         */
         CONFIRMS_FROM_MEMORY,
         /** Statements sent after a failed one still run, as in PostgreSQL's autocommit mode. */
         UNSEQUENCED,

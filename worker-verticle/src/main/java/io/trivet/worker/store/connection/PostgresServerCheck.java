@@ -47,7 +47,7 @@ public final class PostgresServerCheck {
 
     /**
      * @param unsafeSettings the settings that were tolerated
-     * @param locked whether this check keeps all other processes away from the server (F11)
+     * @param locked whether this check keeps other processes away from the server (rule check-fence-before-confirming)
      */
     public record Passed(List<String> unsafeSettings, boolean locked) {}
 

@@ -67,12 +67,13 @@ record HistoryRecorder(Optional<HistoryRule> rule, DiskLevel disks, long wallClo
         if (!info.isPresent() || history.isEmpty() || history.equals(before.history())) {
             return next.withHistory(history);
         }
-        // An undo finds changed keys by the row's time. Snapshots need that time not to be ahead of this clock (N5).
+        // An undo finds changed keys by the row's time. Snapshots need that time not to be ahead of this clock
+        // (rule prove-expiry-at-mark).
         return next.withHistory(VersionList.committed(history, info))
                 .withWrittenAt(Math.min(info.time(), wallClockMillis));
     }
 
-    /** An intent from before the rule has not recorded its write (H4). */
+    /** An intent from before the rule has not recorded its write (rule intent-holds-next-history). */
     private StoredHistory afterCommit(KeyState before, KeyState next) {
         return next.history().isEmpty() && next.fencingNumber() != before.fencingNumber()
                 ? change(before, versions -> versions.append(HistoryEntry.withoutAuthor(putOrDelete(next), next)))

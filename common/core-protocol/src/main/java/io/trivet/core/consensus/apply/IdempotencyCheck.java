@@ -30,7 +30,7 @@ final class IdempotencyCheck {
 
     /**
      * Returns the outcome if the id alone decides it, or empty if the operation is new. Check every attempt, because
-     * the first attempt may arrive after its retry (F3).
+     * the first attempt may arrive after its retry (rule check-every-attempt).
      */
     Optional<OperationOutcome> check(Operation operation, KeyState state) {
         RecentOperations recent = state.recent();
@@ -45,7 +45,7 @@ final class IdempotencyCheck {
             // Report the newest id. On a hot key, an id just above the dropped ones would soon be too old again.
             return Optional.of(Rejected.tooOld(recent.newestId()));
         }
-        // Once a row drops an id from the far future, it rejects all current ids as too old (R10).
+        // Once a row drops an id from the far future, it rejects all current ids as too old (rule reject-future-ids).
         if (leadMillis(operation.id(), state) > settings.times().retention().maxIdAheadMillis()) {
             return Optional.of(Rejected.because(Reason.ID_FROM_THE_FUTURE));
         }

@@ -31,7 +31,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Applies the waiting writes of one key in memory, so that only the final row needs to be replicated. The caller must
- * hold back the replies until that row is chosen (F5).
+ * hold back the replies until that row is chosen (rule reply-after-chosen).
  */
 public final class WriteBatchApplier {
     private final ConsensusSettings settings;
@@ -272,7 +272,7 @@ public final class WriteBatchApplier {
     }
 
     private OperationOutcome decline(Operation operation, boolean mayBeDuplicate, WriteReply reply) {
-        // Record the decline if another attempt may exist. That attempt could otherwise be applied later (F2, F4).
+        // Another attempt may exist, and must not be applied after this decline (rule record-duplicate-declines).
         if (!mayBeDuplicate) {
             return new OperationOutcome.Done(reply);
         } else if (refusesTombstone()) {
@@ -286,10 +286,10 @@ public final class WriteBatchApplier {
         return quota.refusesTombstone(state);
     }
 
-    /** Makes a new row, but changes neither the value, the ETag nor the version (R7, F14). */
+    /** Makes a new row with the same value, ETag and version (rule declines-keep-the-version). */
     private void keepValue() {
         changes++;
-        // Restart a tombstone's grace period. Otherwise a recorded decline could be purged immediately (S2).
+        // Restart a tombstone's grace period, or the decline could be purged at once (rule decline-postpones-purge).
         if (!state.isPresent()) {
             state = state.withWrittenAt(wallClockMillis);
         }
@@ -393,7 +393,7 @@ public final class WriteBatchApplier {
 
     /** Returns the row to replicate. If it remembers too many operations, it drops the answered ones first. */
     public Row toRow(Predicate<RecentOperations.Entry> answered) {
-        // The first row of a key inherits the purge watermark's newest id, so purged operations stay rejected (R1).
+        // A key's first row takes the watermark's id, so purged operations stay rejected (rule inherit-the-watermark).
         RecentOperations recent = idempotency.appendTo(state.recent(), answered);
         return new Row(new RowStamp(ballot, stepBefore + changes), state.withRecentOperations(recent));
     }

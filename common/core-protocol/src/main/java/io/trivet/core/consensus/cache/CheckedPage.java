@@ -22,8 +22,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Reads one page of a verified leader's rows for a sync or a backup, without copying damage (D6). It compares the
- * stamps with those of a {@link Witness}, and loads each disputed key through the protocol.
+ * Reads one page of a verified leader's rows for a sync or a backup, without copying damage (rule copy-with-a-witness).
+ * It compares the stamps with those of a {@link Witness}, and loads each disputed key through the protocol.
  */
 public final class CheckedPage {
 

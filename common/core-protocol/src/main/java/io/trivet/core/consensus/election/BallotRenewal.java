@@ -11,8 +11,9 @@ import java.util.Optional;
 /**
  * Moves a leader to a higher ballot, for a new config or before a purge, and keeps its cache if that is safe.
  *
- * <p>The cache is valid only if no other leader was elected in between (R15). That is certain if a quorum, including
- * the local replica, last promised our former ballot. Any other leader would have needed a promise from that quorum.
+ * <p>The cache is valid only if no other leader was elected in between (rule keep-cache-only-if-uninterrupted). That is
+ * certain if a quorum, including the local replica, last promised our former ballot. Any other leader would have needed
+ * a promise from that quorum.
  */
 record BallotRenewal(Leadership leadership, BallotGenerator ballots) {
     /** After a failure, the leader either continues under its former ballot or has resigned. */

@@ -178,7 +178,7 @@ public final class Leadership {
 
     /**
      * Stops lists and backups until a verification has compared all rows, because a bad page rarely holds only one
-     * (D5).
+     * (rule compare-all-after-damage).
      */
     public void distrustOwnRows() {
         if (!distrustsOwnRows && !hasEnded()) {
@@ -310,7 +310,7 @@ public final class Leadership {
         return env.scheduler().nowMillis();
     }
 
-    /** Stands still until the node's clock has reached {@link #expiredUpTo} (E1), unless that is a wrong time (E3). */
+    /** Is never before {@link #expiredUpTo} (rule follow-the-stored-time), unless that is a wrong time. */
     public long wallClockMillis() {
         long clock = env.scheduler().wallClockMillis();
         return Math.max(clock, Math.min(expiredUpTo, clock + Scheduler.MAX_CLOCK_SKEW_MILLIS));

@@ -157,7 +157,7 @@ public final class Proposer {
      * A higher promise ends this proposer. A lower promise means that the replica still needs our prepare.
      *
      * <p>An equal promise either belongs to another session, or comes from our own accept overtaking our prepare. It
-     * therefore ends only a proposer that is not elected yet (R6).
+     * therefore ends only a proposer that is not elected yet (rule survive-own-refusal).
      */
     private void onRefusal(int worker, ReplicaRequest<?> request, Ballot by) {
         boolean taken = by.equals(ballot) && request instanceof ReplicaRequest.Prepare && !isElected();

@@ -44,7 +44,7 @@ public final class Witness {
                 : own.filter(stamp -> wasOnAllVoters(stamp, metadata)).isEmpty();
     }
 
-    /** Whether a voter can lack a row with this stamp only through a purge or through damage (D2). */
+    /** Whether only a purge or damage can make a voter lack a row with this stamp (rule compare-before-watermark). */
     public boolean wasOnAllVoters(RowStamp stamp, PartitionMetadata metadata) {
         return !stamp.isAbove(metadata.highestStamp());
     }

@@ -18,7 +18,7 @@ import java.util.Optional;
  * by the next timer are recorded in {@link SentRows#missed}.
  *
  * <p>A round is never abandoned: either the row is chosen or the leadership ends. Otherwise the leader could use the
- * same stamp for a different row (F6).
+ * same stamp for a different row (rule finish-every-write).
  */
 final class AcceptRound {
     private final Leadership leadership;

@@ -129,7 +129,7 @@ public final class ChosenRow {
         return row.map(r -> r.stamp().step()).orElse(0L);
     }
 
-    /** Until the leader knows the metadata, any value with a TTL may have expired (E1). */
+    /** Until the leader knows the metadata, any value with a TTL may have expired (rule follow-the-stored-time). */
     private boolean isExpired() {
         return row.filter(r -> r.state().expiresAt() != KeyState.NEVER)
                 .filter(r -> !cache.isKnown(PartitionMetadata.KEY)

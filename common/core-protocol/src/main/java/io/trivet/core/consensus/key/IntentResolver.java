@@ -132,7 +132,7 @@ public final class IntentResolver {
             return resolutions.get(key) == this && !leadership.hasEnded();
         }
 
-        /** The anchor comes last. Without the anchor's intent, the other keys would drop theirs (T6). */
+        /** Without the anchor's intent, the other keys would drop theirs (rule apply-anchor-last). */
         private Future<Void> applyEverywhere() {
             CommitInfo info = intent.commitInfo();
             List<Future<StepReply>> others = intent.committed().stream()
@@ -141,7 +141,7 @@ public final class IntentResolver {
             return Future.join(others).compose(applied -> runHere(new Resolve(intent.stamp(), true, info)));
         }
 
-        /** Only the anchor knows whether it is too late for an abort (T5). If so, its leader applies this intent. */
+        /** Only the anchor knows whether it is too late for an abort (rule ask-anchor-before-dropping). */
         private Future<Void> abort() {
             if (intent.anchor().isEmpty()) {
                 return runHere(Decide.abort(intent.stamp()));

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Finds the chosen row of a key that is not cached. It never relies on one disk alone (D1). A verified leader takes its
- * own row if a {@link Witness} has the same stamp. In all other cases, a {@link RowVote} decides.
+ * Finds the chosen row of a key that is not cached. It never relies on one disk alone (rule load-with-a-witness). A
+ * verified leader takes its own row if a {@link Witness} has the same stamp. Otherwise a {@link RowVote} decides.
  */
 final class KeyLearner {
 
@@ -170,8 +170,8 @@ final class KeyLearner {
             return use(newest, storing.contains(leadership.env().self()));
         }
         // Too few replicas store this row to know whether it was chosen, so write it again under our own ballot.
-        // With its old stamp it could be read now and lost later (F1). The write must finish before the key's next
-        // task starts (F6).
+        // With its old stamp it could be read now and lost later (rule restamp-before-use). The write must finish
+        // before the key's next task starts (rule finish-every-write).
         Row row = newest.orElseThrow();
         return queue.propose(row.withBallot(proposer.ballot()), "restamp");
     }

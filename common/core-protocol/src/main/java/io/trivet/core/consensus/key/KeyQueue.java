@@ -26,9 +26,9 @@ import java.util.function.UnaryOperator;
 /**
  * Runs the reads and writes of one key at its leader.
  *
- * <p>Learning, writing, repairing and purging are tasks that run one at a time (F6). Writes that arrive during a task
- * form the next batch, and are answered when its row is chosen. A read of a known key needs no task, only
- * a confirmation of the leadership.
+ * <p>Learning, writing, repairing and purging are tasks that run one at a time (rule one-task-per-key). Writes that
+ * arrive during a task form the next batch, and are answered when its row is chosen. A read of a known key needs no
+ * task, only a confirmation of the leadership.
  *
  * <p>Every cached key has an instance, so keep this class small in memory.
  */

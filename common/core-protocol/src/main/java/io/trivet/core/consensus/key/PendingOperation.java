@@ -74,7 +74,7 @@ public final class PendingOperation {
         respond(outcome, 0);
     }
 
-    /** The time of the key's newest id keeps the gateway from creating ids that are too old for this key (R10). */
+    /** The key's newest id keeps the gateway from creating ids that are too old for it (rule reject-future-ids). */
     void respond(OperationOutcome outcome, long newestIdMillis) {
         if (promise.tryComplete(new OperationResponse(limitToRequest(outcome), newestIdMillis))) {
             onAnswered.run();

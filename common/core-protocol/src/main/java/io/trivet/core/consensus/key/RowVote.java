@@ -44,7 +44,7 @@ final class RowVote {
         this.ownRowIsChosen = ownRowIsChosen;
     }
 
-    /** An unreadable row counts for no quorum, because it may have been the newest row (D4). */
+    /** An unreadable row counts for no quorum, because it may have been the newest (rule unreadable-is-not-absent). */
     void add(int worker, ReplicaResponse.RowsOrUnreadable response) {
         answered = answered.with(worker);
         if (response instanceof ReplicaResponse.Rows found) {
@@ -100,7 +100,7 @@ final class RowVote {
         return replicasWith(row -> !supportsOwnRow(row)).minus(proposer.config().joiningReplicas());
     }
 
-    /** All voters have had a row this old. So either a voter has lost it, or the row is back after its purge (D2). */
+    /** All voters had a row this old, so one lost it, or it is back after a purge (rule compare-before-watermark). */
     private boolean mayBePurged() {
         return !votersWithoutRow().isEmpty()
                 && newest().filter(row -> proposer.witness().wasOnAllVoters(row.stamp(), metadata))

@@ -21,7 +21,7 @@ import java.util.function.Function;
  *
  * <p>The active controller leads this partition, and the map voters store it. Two controllers that are active at once
  * compete like any two leaders. Only chosen maps are returned, because a row on a single voter may never be chosen
- * (F15).
+ * (rule use-only-chosen-maps).
  */
 public final class ReplicatedClusterMap {
     private static final Bytes KEY = Bytes.utf8("map");

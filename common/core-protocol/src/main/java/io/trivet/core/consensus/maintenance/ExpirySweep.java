@@ -111,7 +111,7 @@ final class ExpirySweep {
         List<RowSummary> expired = new ArrayList<>();
         List<RowSummary> tombstones = new ArrayList<>();
         for (RowSummary stored : page) {
-            // A row with an intent neither expires nor is purged (T2).
+            // A row with an intent neither expires nor is purged (rule intent-keeps-its-row).
             if (stored.key().equals(PartitionMetadata.KEY) || stored.dueAt() == KeyState.INTENT_DUE_AT) {
                 continue;
             }
@@ -168,7 +168,7 @@ final class ExpirySweep {
 
     /**
      * The watermark may pass only rows that all replicas have. Otherwise a replica that has merely missed a write would
-     * look as if it had purged the key (D2).
+     * look as if it had purged the key (rule compare-before-watermark).
      */
     private Future<Void> compareAllReplicas(RowSummary tombstone) {
         Ballot ballot = tombstone.stamp().ballot();

@@ -25,8 +25,8 @@ import java.util.function.IntFunction;
 /**
  * Copies a partition's rows to its joining replicas during a replica change, and then reports the partition as synced.
  *
- * <p>Each chosen row must reach every joining replica and a majority of the next voters (R12). Writes continue
- * meanwhile, because their joint quorum already includes such a majority.
+ * <p>Each chosen row must reach every joining replica and a majority of the next voters (rule sync-before-completing).
+ * Writes continue meanwhile, because their joint quorum already includes such a majority.
  */
 final class JoiningReplicaSync {
     private final Leadership leadership;
@@ -79,7 +79,7 @@ final class JoiningReplicaSync {
 
     /**
      * Runs entirely under the ballot that started the sync. After a renewal, the local storage may contain rows that
-     * were never chosen, and the new ballot must not spread them (S1).
+     * were never chosen, and the new ballot must not spread them (rule sync-under-one-ballot).
      */
     private Future<Void> copyAll(Proposer proposer) {
         return leadership.env().hasAcceptor() ? copyFromStorage(proposer) : copyFromMemory(proposer);
@@ -147,7 +147,7 @@ final class JoiningReplicaSync {
     }
 
     private boolean isEnough(PartitionConfig config, WorkerSet storing) {
-        // Every joining replica must take part. Otherwise it could become a voter with stale rows (F9).
+        // A joining replica that is left out could become a voter with stale rows (rule sync-every-joiner).
         return storing.containsAll(config.joiningReplicas())
                 && new Quorum.Majority(config.nextVoters()).isReachedBy(storing);
     }

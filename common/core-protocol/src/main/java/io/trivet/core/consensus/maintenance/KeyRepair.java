@@ -109,8 +109,8 @@ final class KeyRepair {
 
     Future<Void> repair(Bytes key) {
         KeyQueue queue = cache.get(key);
-        // Both the read and the repair run in the key's queue. Otherwise the repair could race with a write (F6), or
-        // act on an outdated read (F16).
+        // Both the read and the repair run in the key's queue. Otherwise the repair could race with a write
+        // (rule one-task-per-key), or act on an outdated read (rule read-again-before-repair).
         return queue.enqueue(
                 () -> queue.ensureKnown().compose(known -> read(key)).compose(stored -> reconcile(queue, stored)));
     }
@@ -128,7 +128,7 @@ final class KeyRepair {
         return ask(worker, proposer.readRequest(key));
     }
 
-    /** The known row has come from at least two replicas, so a newer row here was never chosen, or is purged (D1). */
+    /** Two replicas gave the known row, so a newer row here is an orphan, or purged (rule load-with-a-witness). */
     private Future<Void> reconcile(KeyQueue queue, RowsOrUnreadable response) {
         if (!(response instanceof ReplicaResponse.Rows rows)) {
             return replaceUnreadableRow(queue);
@@ -143,7 +143,7 @@ final class KeyRepair {
         return push(queue).compose(pushed -> pushed ? Future.succeededFuture() : Future.failedFuture(NOT_STORED));
     }
 
-    /** Succeeds even if the row stays unreadable. Such a row counts for no quorum, so it can hide no write (D4). */
+    /** Succeeds even if the row stays unreadable, because it then hides no write (rule unreadable-is-not-absent). */
     private Future<Void> replaceUnreadableRow(KeyQueue queue) {
         leadership.reportDamage(queue.key(), worker, RowDamage.Kind.UNREADABLE);
         Future<Void> hasRow = queue.chosenRow().row().isEmpty() ? queue.overwriteOrphan() : Future.succeededFuture();

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  * key is learned and repaired locally. Keys that are written meanwhile stay cached until they are stored locally.
  *
  * <p>Joining replicas start empty and differ in every key, so they are left out of the comparison. If the others form
- * no joint quorum, every key is learned that has a row of the current epoch on any replica of the quorum (R17).
+ * no joint quorum, every key is learned that has a row of the current epoch on any replica of the quorum
+ * (rule learn-rows-of-this-epoch).
  */
 final class NewLeaderVerification {
     private final Leadership leadership;
@@ -108,7 +109,7 @@ final class NewLeaderVerification {
                 proposer.config().joiningReplicas().without(leadership.env().self()));
     }
 
-    /** The leader must resolve these intents, and lists must not trust the stored rows of their keys (T10). */
+    /** The leader must resolve these intents, and lists must not trust their rows (rule new-leader-loads-intents). */
     private Future<Optional<KeySelection>> loadIntents(KeySelection selection) {
         return proposer.listOwnKeys(selection)
                 .compose(page -> FutureSequence.forEachInBatches(page.keys(), stored -> learn(stored.key()))

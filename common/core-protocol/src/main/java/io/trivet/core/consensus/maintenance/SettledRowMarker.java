@@ -18,7 +18,8 @@ import java.util.TreeMap;
  *
  * <ol>
  *   <li>Every write that had started by then ends, or is recorded as missed.
- *   <li>Afterwards, {@link AntiEntropy} brings every replica up to date, also with the rows of earlier ballots (R16).
+ *   <li>Afterwards, {@link AntiEntropy} brings every replica up to date, also with the rows of earlier ballots
+ *       (rule compare-before-settling).
  * </ol>
  */
 final class SettledRowMarker {

@@ -93,7 +93,7 @@ final class TombstonePurge {
     private boolean isStillNeeded(PartitionMetadata metadata) {
         Row tombstone = chosenRow.row().orElseThrow();
         if (!tombstone.state().history().isEmpty()) {
-            // Only the oldest version is due. The purge must wait until batches have dropped all of them (H6).
+            // Only the oldest version is due. Batches must first drop all of them (rule history-prevents-purge).
             queue.expire();
             return true;
         }
@@ -136,7 +136,7 @@ final class TombstonePurge {
 
     /**
      * A purge needs a ballot above the tombstone's, under which no row of the key was sent. Otherwise a delayed accept
-     * could bring the key back (F12).
+     * could bring the key back (rule purge-under-newer-ballot).
      */
     static boolean isAllowed(Ballot ballot, SentKeyFilter sentKeys, Bytes key, RowStamp tombstone) {
         boolean above = tombstone.ballot().isBelow(ballot);
@@ -175,7 +175,7 @@ final class TombstonePurge {
     }
 
     private Future<Void> raiseWatermark(Row tombstone) {
-        // The watermark must cover the tombstone's operation ids first. Otherwise a retry could be applied twice (F13).
+        // A retry could be applied twice unless the watermark covers the tombstone's ids (rule watermark-before-purge).
         UnaryOperator<PartitionMetadata> own = metadata -> cache.sharing(metadata)
                 .map(sharing -> sharing.covering(metadata, queue.key(), tombstone))
                 .orElseGet(() -> metadata.covering(tombstone));

@@ -5,7 +5,7 @@ import io.trivet.core.data.Row;
 import io.vertx.core.Future;
 import java.util.Optional;
 
-/** A replica of a key is damaged, and the reachable replicas cannot tell the right row (D3). The leader goes on. */
+/** After damage, the reachable replicas cannot tell a key's row (rule refuse-keys-in-doubt). The leader goes on. */
 public final class KeyInDoubtException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -28,7 +28,7 @@ public final class KeyInDoubtException extends RuntimeException {
 
     /**
      * For {@link Future#recover} in a sync: returns the newest readable row if only leaving voters could have a better
-     * one. Otherwise one unreadable row would prevent the replacement of a lost worker (D7).
+     * one. Otherwise one unreadable row would prevent the replacement of a lost worker (rule sync-last-good-row).
      */
     public static Future<Optional<Row>> lastGoodRow(Bytes key, Throwable cause) {
         return cause instanceof KeyInDoubtException doubt && doubt.key.equals(key) && doubt.lacksOnlyLeavingVoters

@@ -18,11 +18,12 @@ import java.util.Optional;
  * The durable storage of one lane, accessed through one fenced connection.
  *
  * <p>Commits become durable in the order of the calls. If a commit fails or its outcome is unknown, all later commits
- * fail too (R4). The worker then discards this object and all state built on it, reconnects and recovers. No call
- * succeeds after another connection has taken the fence (R3).
+ * fail too (rule fail-all-later-statements). The worker then discards this object and all state built on it, reconnects
+ * and recovers. No call succeeds after another connection has taken the fence (rule fence-every-statement).
  *
- * <p>A query never passes off an unreadable row as absent (D4). Unless a method says otherwise, it fails with an
- * {@link UnreadableRowException}. Any later write of that key replaces the row, whatever its stamp.
+ * <p>A query never passes off an unreadable row as absent (rule unreadable-is-not-absent). Unless a method says
+ * otherwise, it fails with an {@link UnreadableRowException}. Any later write of that key replaces the row, whatever
+ * its stamp.
  */
 public interface ReplicaStorage {
     /** Loads the state of each partition of the lane that has ever stored a promise or a config. */

@@ -14,7 +14,7 @@ public sealed interface StepReply extends OperationOutcome {
     /**
      * The state of a key before the transaction's write.
      *
-     * @param fencingNumber also rises if the key is created and deleted again (T7)
+     * @param fencingNumber also rises if the key is created and deleted again (rule read-again-after-claims)
      * @param failedCondition the position of the query's first condition that does not hold, or {@link #NO_FAILURE}
      * @param size the size of the value, or 0 if the key is absent
      * @param row present if the key exists and the query accepts a value of this size
@@ -43,7 +43,7 @@ public sealed interface StepReply extends OperationOutcome {
 
     /** The index is the code on the wire. */
     enum Fate {
-        /** The intent is committed, and stays until the transaction's other intents are applied (T6). */
+        /** The intent is committed, and stays until the other intents are applied (rule apply-anchor-last). */
         COMMITTING,
 
         /** This very request has removed the intent. */
@@ -52,7 +52,7 @@ public sealed interface StepReply extends OperationOutcome {
         /** The key no longer has the intent. */
         GONE,
 
-        /** The key no longer has the intent, and may have forgotten a decision under the step's id (T9). */
+        /** The intent is gone, and the key may have forgotten the decision (rule commit-unknown-until-proven). */
         FORGOTTEN
     }
 }

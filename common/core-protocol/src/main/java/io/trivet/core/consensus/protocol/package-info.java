@@ -3,6 +3,6 @@
  * ReplicaRequest}.
  *
  * <p>Each key is a Paxos register, and all keys of a partition share one promise. {@code docs/explanation/protocol.md}
- * explains the protocol and the failure scenarios that comments cite by ids such as F1.
+ * explains the protocol, and docs/internals/rules.md has the rules that comments name.
  */
 package io.trivet.core.consensus.protocol;

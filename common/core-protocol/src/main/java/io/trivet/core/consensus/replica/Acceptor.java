@@ -136,7 +136,7 @@ public final class Acceptor {
 
     /**
      * An accept may raise the promise only into the newest known epoch. A joining replica must enter by a prepare,
-     * because only a prepare wipes its old rows (F8).
+     * because only a prepare wipes its old rows (rule join-only-by-prepare).
      */
     private boolean mayEnterByAccept(int epoch) {
         PartitionConfig config = state.config().orElseThrow();
@@ -214,7 +214,7 @@ public final class Acceptor {
                 storage -> query.apply(storage).map(found -> refusal(ballot).orElse(found)));
     }
 
-    /** A removed replica has dropped its rows, so it would support a leader that has lost one (D1). */
+    /** A removed replica has no rows, so it would support a leader that has lost one (rule load-with-a-witness). */
     Optional<ReplicaResponse> refusal(Ballot ballot) {
         if (hasPromised(ballot) && (wasRemoved() || awaitsWipe())) {
             return Optional.of(new ReplicaResponse.WrongEpoch(state.config()));
@@ -233,7 +233,7 @@ public final class Acceptor {
 
     /**
      * Applies a config from a chosen map, and returns the write to commit. A removed replica drops its rows, so its
-     * leader must resign first (F10).
+     * leader must resign first (rule resign-before-dropping).
      */
     public Optional<Write> applyConfig(PartitionConfig config) {
         if (config.epoch() <= newestEpoch()) {

@@ -8,7 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 
 /**
- * Checks whether a suspected leader still leads, before a failover replaces it (R13).
+ * Checks whether a suspected leader still leads, before a failover replaces it (rule probe-before-failover).
  *
  * <p>It sends two probes: the leader answers one immediately, and the other after a quorum has confirmed its ballot. A
  * silent leader is replaced quickly. A busy leader gets more time, because a failover would add to the load. A leader

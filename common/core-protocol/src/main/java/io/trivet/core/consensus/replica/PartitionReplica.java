@@ -184,7 +184,7 @@ final class PartitionReplica {
 
     private void onEnded(Leader ended) {
         if (ended.leadership().distrustsOwnRows()) {
-            // Commits keep their order, so no later promise becomes durable without this mark (D5).
+            // Commits keep their order, so this mark precedes every later promise (rule compare-all-after-damage).
             storage.commit(acceptor.markDamaged());
         }
         leader = leader.filter(present -> present != ended);
@@ -221,7 +221,7 @@ final class PartitionReplica {
         preferredLeader = newPreferredLeader;
         boolean removed = !config.isReplica(env.self());
         if (removed) {
-            // Resign before the rows are dropped. Otherwise the leader would report existing keys as absent (F10).
+            // A leader without its rows would report existing keys as absent (rule resign-before-dropping).
             resign("this worker is no longer a replica");
         }
         Future<Void> stored = acceptor.applyConfig(config)

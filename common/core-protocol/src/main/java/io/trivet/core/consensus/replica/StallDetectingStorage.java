@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 
 /**
  * Wraps a lane's storage and reports when it fails or stalls. A paused PostgreSQL hangs instead of failing, and its
- * worker must then let others lead (R13).
+ * worker must then let others lead (rule resign-if-database-stalls).
  */
 public final class StallDetectingStorage implements ReplicaStorage {
     public interface Listener {

@@ -38,7 +38,7 @@ class ProposerTest {
         assertTrue(proposer.hasEnded());
     }
 
-    /** The leader's own accept has overtaken its prepare (R6). */
+    /** The leader's own accept has overtaken its prepare (rule survive-own-refusal). */
     @Test
     void theSameBallotDoesNotEndALeadership() {
         prepared(1, new ReplicaResponse.Promised(Ballot.NONE));

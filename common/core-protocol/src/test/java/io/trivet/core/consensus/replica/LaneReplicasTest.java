@@ -100,7 +100,10 @@ class LaneReplicasTest {
                 cluster.replica().activeLeader(P).orElseThrow().cache().dirtyKeys());
     }
 
-    /** Its acceptor now refuses everything, but the other replicas would still treat the worker as leader (S3). */
+    /**
+     * Its acceptor now refuses everything, but the other replicas would still treat the worker as leader
+     * (rule stop-on-conflicting-rows).
+     */
     @Test
     void conflictingRowsEndTheLeadership() {
         cluster.open(SELF);
