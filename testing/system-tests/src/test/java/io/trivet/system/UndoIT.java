@@ -31,7 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks histories and the undo on a cluster with users, an audit log and Consul's API. */
 class UndoIT {
 
-    private static final int MANY_KEYS = 10_000;
+    /** Even the short form needs several pages. */
+    private static final int MANY_KEYS = TestRun.SHORT ? 2_500 : 10_000;
+
     private static final int CONSUL_PORT_OFFSET = 500;
 
     private ClusterFixture fixture;
@@ -156,8 +158,9 @@ class UndoIT {
         for (boolean pause : TestRun.SHORT ? List.of(false) : List.of(false, true)) {
             trivet("delete --prefix many/").exits(0);
             Instant start = Instant.now();
-            ShellRun undo = trivet("undo --prefix many/ --to " + time).awaitMessage(" of " + MANY_KEYS);
+            ShellRun undo = trivet("undo --prefix many/ --to " + time);
             if (pause) {
+                undo.awaitMessage(" of " + MANY_KEYS);
                 cluster.pause(List.of("w2"));
             }
             undo.exits(0).says("Changed keys: " + MANY_KEYS);

@@ -355,6 +355,8 @@ public final class LocalTestCluster implements ClusterUnderTest {
             return;
         }
         closed = true;
+        // An orderly shutdown would hand over all partitions, which takes seconds. The data is deleted anyway.
+        nodes().forEach(node -> killDirectly(node.name()));
         if (local.tryRun("down").code() != 0) {
             processes().forEach(ProcessHandle::destroyForcibly);
         }

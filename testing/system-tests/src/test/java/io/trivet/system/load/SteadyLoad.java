@@ -1,5 +1,7 @@
 package io.trivet.system.load;
 
+import java.util.ArrayDeque;
+import java.util.Queue;
 import io.trivet.core.data.Precondition;
 import io.trivet.system.check.CallRecorder;
 import io.trivet.system.check.ClientSeconds;
@@ -44,6 +46,9 @@ public final class SteadyLoad {
     private final RetriedOperation.Sender sender;
     private final ResponseCounts counts = new ResponseCounts();
     private final List<KeyVersionChecker> keys;
+    /** The clients visit these keys first, because their own orders would take long to cover all keys. */
+    private final Queue<KeyVersionChecker> awaited = new ArrayDeque<>();
+
     private final NodeRotation ports;
     private final ClientSeconds seconds = new ClientSeconds(System.nanoTime());
     private final Map<NodeUnderTest, List<Client>> clients = new LinkedHashMap<>();
@@ -138,6 +143,7 @@ public final class SteadyLoad {
     /** Waits until every key has been read and written by operations that started after this call. */
     public void awaitEveryKeyServed() {
         long since = System.nanoTime();
+        loop.run(() -> awaited.addAll(keys));
         TimedWait.until("waiting for a read and a write of every key", TIMEOUT, () -> {
             check();
             return loop.call(() -> notServed(since));
@@ -248,8 +254,7 @@ public final class SteadyLoad {
         }
 
         private Future<?> visitNextKey() {
-            KeyVersionChecker history = order.get(visits % order.size());
-            visits++;
+            KeyVersionChecker history = awaited.isEmpty() ? order.get(visits++ % order.size()) : awaited.remove();
             return client.read(history).compose(answer -> {
                 if (answer.isEmpty()) {
                     return Future.succeededFuture();
