@@ -1,0 +1,132 @@
+------------------------------- MODULE Purge -------------------------------
+(***************************************************************************)
+(* A key is deleted, and its tombstone is removed from all replicas. After *)
+(* that, nothing in the key's rows stops an old message or a late retry.   *)
+(* This module shows that the deleted value still never returns, that a    *)
+(* late retry has no effect, and that the key can be written again.        *)
+(*                                                                         *)
+(* The operations with odd numbers are puts, and those with even numbers   *)
+(* are deletes. Any of them may reach any leader again at any time. A row  *)
+(* forgets an operation at once here, and so rejects all up to that one.   *)
+(*                                                                         *)
+(* Left out, besides what Register leaves out: the grace period, which     *)
+(* safety does not need, and the further checks against damaged disks. The *)
+(* watermark is itself a key of the partition, so it is one variable.      *)
+(***************************************************************************)
+EXTENDS Register
+
+CONSTANT Operations
+
+VARIABLES
+    watermark,   \* the highest operation that any purged tombstone had
+    purging,     \* for each ballot, the replicas that have confirmed the leader's tombstone
+    purges       \* all Purge messages so far; like an Accept, each may arrive at any time
+purge == <<watermark, purging, purges>>
+
+IsAbsent(row) == row.ballot = 0
+IsTombstone(row) == ~IsAbsent(row) /\ row.writes[Len(row.writes)] % 2 = 0
+
+\* No row is left. The invariants still need the writes, but no action decides by them.
+Without(tombstone) == [Absent EXCEPT !.writes = tombstone.writes]
+
+\* Leader 1 has put the value 1 on all replicas, and its Accept may still arrive again.
+FirstRow == [Absent EXCEPT !.ballot = 1, !.step = 1, !.writes = <<1>>, !.forgotten = 1]
+
+Init ==
+    /\ promise = [w \in Workers |-> 1]
+    /\ stored = [w \in Workers |-> FirstRow]
+    /\ leader = [b \in Ballots |-> IF b = 1 THEN [NewLeader EXCEPT !.known = FirstRow] ELSE NewLeader]
+    /\ sent = {[ballot |-> 1, row |-> FirstRow]}
+    /\ watermark = 0
+    /\ purging = [b \in Ballots |-> {}]
+    /\ purges = {}
+
+\* ChosenRow.state: a key without a row starts from the watermark.
+Forgotten(row) == IF IsAbsent(row) /\ Obeys("inherit-the-watermark") THEN watermark ELSE row.forgotten
+
+\* WriteBatchApplier.apply: an operation reaches the leader, for the first time or as a retry.
+Apply(b, id) ==
+    /\ IsIdle(b) /\ id > Forgotten(leader[b].known)
+    /\ Send(b, [NextRow(b) EXCEPT !.writes = Append(@, id), !.forgotten = id])
+    /\ purging' = [purging EXCEPT ![b] = {}]
+    /\ UNCHANGED <<watermark, purges>>
+
+(* TombstonePurge.isAllowed: all Accepts of the deleted value have at most *)
+(* the tombstone's ballot. A replica that has promised a higher ballot     *)
+(* refuses them, even after the tombstone has gone.                        *)
+MayPurge(b) ==
+    /\ IsIdle(b) /\ IsTombstone(leader[b].known)
+    /\ Obeys("purge-under-newer-ballot") => leader[b].known.ballot < b
+
+\* TombstonePurge.readAllReplicas: w has promised this ballot, and has exactly this tombstone.
+ConfirmTombstone(w, b) ==
+    /\ MayPurge(b) /\ promise[w] = b /\ HasSameStamp(stored[w], leader[b].known)
+    /\ purging' = [purging EXCEPT ![b] = @ \cup {w}]
+    /\ UNCHANGED <<register, watermark, purges>>
+
+\* TombstonePurge.isEnough: a replica that has missed the delete would bring the value back.
+IsConfirmed(b) ==
+    /\ MayPurge(b)
+    /\ IF Obeys("purge-only-if-everywhere") THEN purging[b] = Workers ELSE purging[b] \in Majorities(Workers)
+
+\* TombstonePurge.raiseWatermark
+RaiseWatermark(b) ==
+    /\ IsConfirmed(b)
+    /\ watermark' = Max({watermark, leader[b].known.forgotten})
+    /\ UNCHANGED <<register, purging, purges>>
+
+\* TombstonePurge.purge: the leader takes the key for absent at once, and waits for no replica.
+SendPurge(b) ==
+    /\ IsConfirmed(b)
+    /\ Obeys("watermark-before-purge") => watermark >= leader[b].known.forgotten
+    /\ purges' = purges \cup {[ballot |-> b, row |-> leader[b].known]}
+    /\ Know(b, Without(leader[b].known))
+    /\ purging' = [purging EXCEPT ![b] = {}]
+    /\ UNCHANGED watermark
+
+\* Acceptor.purge: the key may have a new value by now, which must stay.
+Remove(w, message) ==
+    /\ promise[w] = message.ballot
+    /\ Obeys("purge-exact-stamp") => HasSameStamp(stored[w], message.row)
+    /\ stored' = [stored EXCEPT ![w] = Without(message.row)]
+    /\ UNCHANGED <<promise, leader, sent, purge>>
+
+\* KeyQueue.overwriteOrphan: a replica that has kept a purged tombstone gets a new tombstone.
+ReplaceTombstone(w, b) ==
+    /\ IsIdle(b) /\ IsAbsent(leader[b].known) /\ promise[w] = b /\ ~IsAbsent(stored[w])
+    /\ Send(b, [NextRow(b) EXCEPT !.forgotten = Forgotten(leader[b].known)])
+
+\* The steps of Register. Spread also sends the tombstone to replicas that lack it.
+StepOfBallot(b) ==
+    LET quorums == Majorities(Workers) IN
+    \/ Learn(b, quorums) \/ Choose(b, quorums) \/ Spread(b)
+    \/ \E w \in Workers : Promise(w, b) \/ Answer(w, b, quorums) \/ ReplaceTombstone(w, b)
+
+Next ==
+    \/ \E b \in Ballots :
+        \/ StepOfBallot(b) /\ UNCHANGED purge
+        \/ \E id \in Operations : Apply(b, id)
+        \/ \E w \in Workers : ConfirmTombstone(w, b)
+        \/ RaiseWatermark(b) \/ SendPurge(b)
+    \/ \E w \in Workers :
+        \/ \E message \in sent : Accept(w, message) /\ UNCHANGED purge
+        \/ \E message \in purges : Remove(w, message)
+
+Spec == Init /\ [][Next]_<<register, purge>>
+
+(***************************************************************************)
+(* The invariants. A delete is a write, so NoWriteIsLost and               *)
+(* EveryQuorumHasConfirmedWrites say that a deleted value never returns.   *)
+(***************************************************************************)
+
+LateRetryHasNoEffect == \A m \in sent : Cardinality(Range(m.row.writes)) = Len(m.row.writes)
+
+(***************************************************************************)
+(* States that the models must reach                                       *)
+(***************************************************************************)
+
+NoRowIsLeft == \A w \in Workers : IsAbsent(stored[w])
+
+KeyIsWrittenAfterPurge ==
+    \E message \in purges : leader[message.ballot].known.writes = <<1, 2, 3>>
+=============================================================================
