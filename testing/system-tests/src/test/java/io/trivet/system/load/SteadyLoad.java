@@ -1,7 +1,5 @@
 package io.trivet.system.load;
 
-import java.util.ArrayDeque;
-import java.util.Queue;
 import io.trivet.core.data.Precondition;
 import io.trivet.system.check.CallRecorder;
 import io.trivet.system.check.ClientSeconds;
@@ -14,12 +12,14 @@ import io.trivet.system.cluster.TestHttpClient;
 import io.trivet.system.support.TimedWait;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
