@@ -16,12 +16,12 @@ import java.util.function.LongPredicate;
 /** Checks that the simulation catches every mutant. The seeds are fixed, so the result is reproducible. */
 final class MutantCampaign {
 
-    private static final int CONTROL_SEEDS = 300;
-
     private final PrintWriter out;
     private final SimulateOptions options;
     private final long firstSeed;
     private final int times;
+    private final CatchingSeeds catchingSeeds = new CatchingSeeds();
+    private final Simulator control = Mutants.CONTROL.load();
 
     MutantCampaign(PrintWriter out, SimulateOptions options) {
         this.out = out;
@@ -30,7 +30,7 @@ final class MutantCampaign {
         this.times = options.times;
     }
 
-    /** Returns true if every mutant was caught and the control was not. */
+    /** Returns true if every mutant was caught. */
     boolean run() throws InterruptedException {
         int missed = 0;
         int all = options.mutants().size();
@@ -40,18 +40,35 @@ final class MutantCampaign {
                 missed++;
             }
         }
-        boolean clean = options.mutant.isPresent() || isControlClean();
+
         out.println(all + " mutants, " + (all - missed) + " caught, " + missed + " not caught");
-        return missed == 0 && clean;
+        return missed == 0;
     }
 
     private boolean isCaughtBySeeds(Mutant mutant) throws InterruptedException {
+        Simulator simulator = mutant.load();
+        Optional<RunResult> caught = catchingSeeds
+                .of(mutant)
+                .filter(seed -> times == 1 && options.from.isEmpty())
+                .map(seed -> simulator.run(seed, options.runOptions()))
+                .filter(result -> result.violation().isPresent());
+        if (caught.isPresent()) {
+            out.printf("caught by its last seed: %s -- %s%n", mutant.name(), SeedReplay.summarize(caught.get()));
+        } else {
+            caught = search(mutant, simulator);
+            caught.filter(found -> options.mutant.isEmpty())
+                    .ifPresent(found -> catchingSeeds.save(mutant, found.seed()));
+        }
+        return caught.isPresent() && passesWithoutPatch(caught.get().seed());
+    }
+
+    private Optional<RunResult> search(Mutant mutant, Simulator simulator) throws InterruptedException {
         int seeds = options.seeds.orElse(mutant.maxSeeds());
         long startNanos = System.nanoTime();
-        NavigableMap<Long, RunResult> violations = violations(mutant, seeds);
+        NavigableMap<Long, RunResult> violations = violations(simulator, seeds);
         if (violations.isEmpty()) {
             out.printf("NOT CAUGHT in %5d seeds: %s%n", seeds, mutant.name());
-            return false;
+            return Optional.empty();
         }
         RunResult earliest = violations.firstEntry().getValue();
         long tried = earliest.seed() - firstSeed + 1;
@@ -63,13 +80,12 @@ final class MutantCampaign {
             double seconds = (System.nanoTime() - startNanos) / 1e9;
             out.printf("    %d times in %d seeds and %.0f s: %s%n", violations.size(), span, seconds, kinds);
         }
-        return true;
+        return Optional.of(earliest);
     }
 
     /** Returns the violations with the lowest seeds. All started runs finish, so thread timing has no effect. */
-    private NavigableMap<Long, RunResult> violations(Mutant mutant, int seeds) throws InterruptedException {
+    private NavigableMap<Long, RunResult> violations(Simulator simulator, int seeds) throws InterruptedException {
         NavigableMap<Long, RunResult> found = new TreeMap<>();
-        Simulator simulator = mutant.load();
         RunOptions runOptions = options.runOptions();
         LongPredicate wanted = seed -> seed < firstSeed + seeds && found.size() < times;
         new SeedRunner(
@@ -100,15 +116,11 @@ final class MutantCampaign {
         return original.isEmpty() && patched.isPresent();
     }
 
-    private boolean isControlClean() throws InterruptedException {
-        NavigableMap<Long, RunResult> found = violations(Mutants.CONTROL, CONTROL_SEEDS);
-        if (found.isEmpty()) {
-            out.println("control: " + CONTROL_SEEDS + " seeds pass with an empty patch");
-        } else {
-            RunResult result = found.firstEntry().getValue();
-            out.println(
-                    "control: seed " + result.seed() + " fails with an empty patch: " + SeedReplay.summarize(result));
+    private boolean passesWithoutPatch(long seed) {
+        RunResult result = control.run(seed, options.runOptions());
+        if (result.violation().isPresent()) {
+            out.printf("NOT CAUGHT, seed %d also fails with an empty patch: %s%n", seed, SeedReplay.summarize(result));
         }
-        return found.isEmpty();
+        return result.violation().isEmpty();
     }
 }
