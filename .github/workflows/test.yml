@@ -26,6 +26,7 @@ jobs:
           - full-disks
           - simulation
           - mutants
+          - large-specs
           - second-jdk
           - postgres-14
     runs-on: ubuntu-24.04
