@@ -1,8 +1,8 @@
 ------------------------------ MODULE Register ------------------------------
 (***************************************************************************)
 (* One key on its replicas: how a leader learns the key, and writes it.    *)
-(* Key, Move and Purge build on this module, so read it first. README.md   *)
-(* explains the notation.                                                  *)
+(* Key, Move and Purge build on this module, so read it first.             *)
+(* docs/internals/specifications.md explains the notation.                 *)
 (*                                                                         *)
 (* A leader is known by its ballot. A failover needs no action, because    *)
 (* every ballot may act at any time, also beside a newer one.              *)

@@ -129,7 +129,6 @@ IsUndecided(stamp) == Has(stamp) /\ ~intent[stamp.key].isCommitted
 Decide(t) ==
     LET others == {gateway[t].stamps[key] : key \in Plan[t].others} IN
     /\ gateway[t].sent # "nothing" /\ IsUndecided(gateway[t].stamps[Anchor(t)])
-    /\ decision[Plan[t].id] = "nothing" \/ ~Obeys("anchor-remembers-decisions")
     /\ decision' = [decision EXCEPT ![Plan[t].id] = IF @ = "nothing" THEN gateway[t].sent ELSE @]
     /\ IF gateway[t].sent = "commit"
        THEN Change(Anchor(t), value[Anchor(t)], [intent[Anchor(t)] EXCEPT !.isCommitted = TRUE, !.others = others])
