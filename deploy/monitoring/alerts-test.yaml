@@ -77,8 +77,8 @@ tests:
       - {series: 'trivet_store_up{node="w2"}', values: 1x10 0 0}
       - {series: 'trivet_postgres_recent_crashes{node="w1"}', values: 0x10 2 3}
       - {series: 'trivet_postgres_recent_crashes{node="w2"}', values: 0x10 1 2}
-      - {series: 'trivet_rows_conflicting_total{node="w1"}', values: 0x11 1}
-      - {series: 'trivet_rows_conflicting_total{node="w2"}', values: 0x12}
+      - {series: 'trivet_self_check_failures_total{node="w1"}', values: 0x11 1}
+      - {series: 'trivet_self_check_failures_total{node="w2"}', values: 0x12}
       - {series: 'trivet_rows_damaged{node="w1"}', values: 0x11 1}
       - {series: 'trivet_rows_damaged{node="w2"}', values: 0x12}
       - {series: 'trivet_rows_unrepairable{node="w1"}', values: 0x10 1 1}
@@ -97,7 +97,7 @@ tests:
           - {value: 1, labels: '{alertname="TrivetNetworkBroken", node="w1"}'}
           - {value: 1, labels: '{alertname="TrivetDatabaseDown", node="w1"}'}
           - {value: 1, labels: '{alertname="TrivetDatabaseCrashing", node="w1"}'}
-          - {value: 1, labels: '{alertname="TrivetConflictingRows", node="w1"}'}
+          - {value: 1, labels: '{alertname="TrivetSelfCheckFailed", node="w1"}'}
           - {value: 1, labels: '{alertname="TrivetDamagedRows", node="w1"}'}
           - {value: 1, labels: '{alertname="TrivetDamageRemains", node="w1"}'}
           - {value: 1, labels: '{alertname="TrivetDatabaseSetAside", node="w1"}'}

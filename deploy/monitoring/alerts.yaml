@@ -117,12 +117,12 @@ groups:
           summary: The quota of {{ $labels.prefix }} is {{ $value }} % full.
           runbook: docs/how-to/monitor.md#trivetquotanearlyfull
 
-      - alert: TrivetConflictingRows
-        expr: sum by (cluster, namespace, job, node) (trivet_rows_conflicting_total) > 0
+      - alert: TrivetSelfCheckFailed
+        expr: trivet_self_check_failures_total > 0
         labels: {severity: critical}
         annotations:
-          summary: '{{ $labels.node }} has found damaged data, and has stopped serving a partition.'
-          runbook: docs/how-to/monitor.md#trivetconflictingrows
+          summary: '{{ $labels.node }} has found a bug in itself, or has lost state. Its log has the facts.'
+          runbook: docs/how-to/monitor.md#trivetselfcheckfailed
 
       - alert: TrivetDamagedRows
         expr: trivet_rows_damaged > 0

@@ -1,5 +1,6 @@
 package io.trivet.node;
 
+import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.routing.Gateway;
@@ -15,10 +16,14 @@ import io.trivet.transport.message.RpcResponse.CommandResult;
 import io.trivet.transport.rpc.RpcEndpoint;
 import io.trivet.transport.rpc.RpcHandler;
 import io.vertx.core.Future;
+import io.vertx.core.json.Json;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Puts together the parts that workers and controllers share: the main RPC endpoint, the view of the cluster and the
@@ -28,12 +33,18 @@ public final class ClusterNode {
     /** The number of lanes of a node that is only a controller. */
     public static final int NO_LANES = 0;
 
+    public static final String VIOLATION_MESSAGE = "A self-check has failed";
+
+    /** LogRateLimit limits the loggers of the protocol. */
+    private static final Logger VIOLATIONS = LoggerFactory.getLogger(ConsensusListener.class);
+
     private final Settings settings;
     private final ClusterMembership membership;
     private final LineageSource lineages;
     private final RpcEndpoint endpoint;
     private final LostWorkerDetector availability;
     private final ClusterStateView view;
+    private final LongAdder violations = new LongAdder();
     private Optional<ControllerRole> controller = Optional.empty();
     private RpcHandler doctor = (from, request) -> Future.failedFuture("this node has no HTTP server");
     private String url = "";
@@ -138,6 +149,16 @@ public final class ClusterNode {
                 .number()
                 .ifPresent(number -> loop.execute(
                         () -> gateway.onHeartbeat(number, heartbeat.partitions().leaderBallots()))));
+    }
+
+    /** Any thread may call this. The facts are quoted, because a key in them could forge a line of the log. */
+    public void onViolation(String facts) {
+        violations.increment();
+        VIOLATIONS.error(VIOLATION_MESSAGE + ": {}. Please report this as a bug.", Json.encode(facts));
+    }
+
+    public long violations() {
+        return violations.sum();
     }
 
     /** Any thread may call this. */

@@ -58,6 +58,7 @@ final class ClusterMapManager {
 
     private Optional<ReplicatedClusterMap> replicatedMap = Optional.empty();
     private Consumer<String> exitAsMisfit = reason -> {};
+    private Consumer<String> violationHandler = facts -> {};
     private long publishedAt;
     private boolean changing;
     private boolean stopped;
@@ -83,7 +84,8 @@ final class ClusterMapManager {
     }
 
     /** @param exit gets the reason if this release does not fit the chosen map */
-    void start(Consumer<String> exit) {
+    void start(Consumer<String> exit, Consumer<String> onViolation) {
+        violationHandler = onViolation;
         exitAsMisfit = exit;
         maps.onNewer(map -> replicatedMap.ifPresent(current -> current.reconfigure(map.mapVoters())));
         tick();
@@ -104,7 +106,8 @@ final class ClusterMapManager {
             return;
         }
         scheduler.schedule(candidacy.jittered(TICK_MILLIS), this::tick);
-        replicatedMap = replicatedMap.filter(current -> !current.leadership().hasEnded());
+        replicatedMap = replicatedMap.filter(current -> !current.leadership().hasEnded()
+                || scheduler.nowMillis() < current.leadership().nextElectionAt());
         if (!candidacy.isActive(discovery, session)) {
             replicatedMap.ifPresent(current -> current.resign("another controller is active"));
         } else if (replicatedMap.isEmpty()) {
@@ -142,6 +145,11 @@ final class ClusterMapManager {
                     @Override
                     public void onSynced(int partition, Ballot ballot) {
                         maintenance.mapVotersSynced(ballot.epoch());
+                    }
+
+                    @Override
+                    public void onViolation(String facts) {
+                        violationHandler.accept(facts);
                     }
                 });
         ReplicatedClusterMap attempt = ReplicatedClusterMap.prepare(environment, mapVoters, ballots, maps.release());

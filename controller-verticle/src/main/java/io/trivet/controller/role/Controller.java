@@ -14,12 +14,14 @@ import java.util.random.RandomGenerator;
 
 /** Puts together the parts that bootstrap the cluster and maintain its map. */
 public final class Controller implements ControllerRole {
+    private final ClusterNode node;
     private final ClusterMembership membership;
     private final ControllerCandidacy candidacy;
     private final ClusterMapManager mapManager;
     private final ClusterBootstrap bootstrap;
 
     public Controller(ClusterBootstrap.Settings firstMap, Planner.Settings plan, ClusterNode node) {
+        this.node = node;
         this.membership = node.membership();
         NodeLoop scheduler = membership.loop();
         RandomGenerator random = scheduler.random();
@@ -50,7 +52,7 @@ public final class Controller implements ControllerRole {
 
     @Override
     public void start() {
-        mapManager.start(membership::exitAsMisfit);
+        mapManager.start(membership::exitAsMisfit, node::onViolation);
     }
 
     @Override

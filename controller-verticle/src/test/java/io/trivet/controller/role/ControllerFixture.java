@@ -3,6 +3,7 @@ package io.trivet.controller.role;
 import io.trivet.core.planning.Planner;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.upgrade.Release;
+import io.trivet.fixture.SelfCheckFailures;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.FailureDetectionSettings;
 import io.trivet.membership.InMemoryNetwork;
@@ -56,7 +57,7 @@ final class ControllerFixture {
             mapManager = new ClusterMapManager(
                     maps, node, node.session(), node.scheduler(), discovery, bootstrap, maintenance, candidacy);
             node.startHeartbeats(() -> MembershipSamples.controller(node, name, candidacy.eligibleForMillis()));
-            mapManager.start(exits::add);
+            mapManager.start(exits::add, new SelfCheckFailures.Listener()::onViolation);
         }
 
         ClusterMap map() {

@@ -1,12 +1,12 @@
 package io.trivet.controller.role;
 
-import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.replica.InMemoryRows;
 import io.trivet.core.consensus.replica.InMemoryStorage;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.upgrade.Release;
+import io.trivet.fixture.SelfCheckFailures;
 import io.trivet.membership.ClusterMapTracker;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
@@ -47,7 +47,7 @@ final class InMemoryMapVoter {
                 node.scheduler(),
                 () -> 0,
                 ConsensusSettings.DEFAULT,
-                new ConsensusListener() {});
+                new SelfCheckFailures.Listener());
         this.replica = LaneReplicas.open(environment, new InMemoryStorage(new InMemoryRows(0)), partition -> true)
                 .result();
         node.openEndpoint("lane0", this::handle);

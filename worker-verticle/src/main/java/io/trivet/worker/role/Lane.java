@@ -6,6 +6,7 @@ import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.consensus.protocol.StepClient;
 import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.consensus.replica.PromiseCheck;
 import io.trivet.core.consensus.replica.StallDetectingStorage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.DatabaseLineage;
@@ -16,6 +17,7 @@ import io.trivet.worker.store.connection.StoreException;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Optional;
 import java.util.Set;
 
@@ -38,6 +40,12 @@ final class Lane {
 
     /** Its memory outlives a connection, because Java frees such buffers late. Its rows end with their leaders. */
     private final RowArena packedRows;
+
+    /** Bad memory counts like a disk error: the lane reloads, and the worker gives up if that keeps happening. */
+    private final PromiseCheck promises = new PromiseCheck(
+            new HashMap<>(),
+            facts -> reportViolation(StoreException.Kind.DISK_ERROR, facts),
+            facts -> reportViolation(StoreException.Kind.DAMAGED, facts));
 
     private Optional<Connection> connection = Optional.empty();
     private Optional<ClusterMap> map = Optional.empty();
@@ -124,6 +132,7 @@ final class Lane {
         // The stall limit grows with the load: resigning does not help while the other replicas are just as slow.
         StallDetectingStorage monitor = new StallDetectingStorage(
                 current.store,
+                promises,
                 environment.loop(),
                 () -> Math.max(environment.tuning().stallMillis(), replicaClient.expectedCommitMillis()),
                 current);
@@ -140,6 +149,11 @@ final class Lane {
                         replicas.close("the connection has ended");
                     }
                 });
+    }
+
+    private StoreException reportViolation(StoreException.Kind kind, String facts) {
+        environment.machine().observe(environment.events()).onViolation(facts);
+        return new StoreException(kind, facts);
     }
 
     private ReplicaEnvironment replicaEnvironment(int worker) {

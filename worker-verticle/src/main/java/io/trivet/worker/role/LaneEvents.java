@@ -25,6 +25,7 @@ final class LaneEvents implements ConsensusListener {
 
     private final Consumer<StoreException> fatalErrorHandler;
     private final Consumer<RowDamage> damageHandler;
+    private final Consumer<String> violationHandler;
     private final Counters counters;
     private final WatchFeed watchFeed;
     private final Map<Integer, Integer> syncedEpochs = new TreeMap<>();
@@ -36,10 +37,12 @@ final class LaneEvents implements ConsensusListener {
             Counters counters,
             WatchFeed watchFeed,
             Consumer<RowDamage> damageHandler,
+            Consumer<String> violationHandler,
             Consumer<StoreException> fatalErrorHandler) {
         this.counters = counters;
         this.watchFeed = watchFeed;
         this.damageHandler = damageHandler;
+        this.violationHandler = violationHandler;
         this.fatalErrorHandler = fatalErrorHandler;
     }
 
@@ -148,12 +151,8 @@ final class LaneEvents implements ConsensusListener {
     }
 
     @Override
-    public void onConflictingRows(int partition) {
-        counters.rowConflicts().increment();
-        LOG.error(
-                "Partition {} has two different rows with the same stamp, so this worker has stopped serving it. "
-                        + "Replace this worker and report a bug.",
-                partition);
+    public void onViolation(String facts) {
+        violationHandler.accept(facts);
     }
 
     @Override
@@ -181,19 +180,11 @@ final class LaneEvents implements ConsensusListener {
             LongAdder failovers,
             LongAdder rowsCommitted,
             LongAdder rowsPurged,
-            LongAdder rowConflicts,
             LongAdder overdueIntents,
             LongAdder cachedLists,
             LongAdder uncachedLists) {
         Counters() {
-            this(
-                    new LongAdder(),
-                    new LongAdder(),
-                    new LongAdder(),
-                    new LongAdder(),
-                    new LongAdder(),
-                    new LongAdder(),
-                    new LongAdder());
+            this(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder());
         }
     }
 }

@@ -58,6 +58,7 @@ final class LaneGroup {
                                 counters,
                                 new WatchFeed(loop, node.limits(), settings.watchLimits()),
                                 row -> main.execute(() -> damage.report(row)),
+                                node::onViolation,
                                 failure -> main.execute(() -> fatalErrorHandler.accept(failure)))),
                 status -> main.execute(() -> updateLane(state, index, status)),
                 beforeStop);

@@ -103,11 +103,6 @@ public final class WorkerMetrics {
                 "Tombstones of deleted keys that this worker has purged as leader",
                 counters.rowsPurged()::sum,
                 label);
-        metrics.functionCounter(
-                "rows.conflicting",
-                "Different rows with the same internal version; above 0 means damaged data or a bug",
-                counters.rowConflicts()::sum,
-                label);
     }
 
     private static void registerStore(Metrics metrics, int lane, WorkerState state, String[] label) {

@@ -37,7 +37,7 @@ final class LaneEventsTest {
     private final LaneEvents.Counters counters = new LaneEvents.Counters();
     private final WatchFeed watchFeed = new WatchFeed(
             new ForbiddenScheduler(), LimitRegistry.unread(), new WatchFeed.Limits(1_000, 256 << 10, 4 << 10));
-    private final LaneEvents events = new LaneEvents(counters, watchFeed, damage -> {}, stopped::add);
+    private final LaneEvents events = new LaneEvents(counters, watchFeed, damage -> {}, facts -> {}, stopped::add);
 
     @BeforeEach
     void captureLog() {

@@ -74,6 +74,7 @@ final class LaneLoopTest {
                         counters,
                         new WatchFeed(own, LimitRegistry.unread(), settings.watchLimits()),
                         damage -> {},
+                        facts -> {},
                         failure -> {}));
     }
 }

@@ -34,6 +34,7 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.fixture.SelfCheckFailures;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -159,7 +160,7 @@ final class ListingCluster implements ListingTransport, WorkerClient {
                 return quotas;
             }
         };
-        ConsensusListener listener = new ConsensusListener() {
+        ConsensusListener listener = new SelfCheckFailures.Listener() {
             @Override
             public void onListed(boolean isCached) {
                 hits += isCached ? 1 : 0;

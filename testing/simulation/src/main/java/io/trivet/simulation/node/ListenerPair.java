@@ -77,9 +77,9 @@ record ListenerPair(ConsensusListener first, ConsensusListener second) implement
     }
 
     @Override
-    public void onConflictingRows(int partition) {
-        first.onConflictingRows(partition);
-        second.onConflictingRows(partition);
+    public void onViolation(String facts) {
+        first.onViolation(facts);
+        second.onViolation(facts);
     }
 
     @Override

@@ -140,7 +140,11 @@ public enum Scenario {
 
     /** Returns the violation, if there is one. */
     public Optional<String> run() {
-        return script.get();
+        try {
+            return script.get();
+        } catch (ScriptedCluster.SelfCheckException failed) {
+            return Optional.of(failed.getMessage());
+        }
     }
 
     /** A client with a fast clock deletes a key. If that tombstone is purged early, new keys inherit its id. */

@@ -51,6 +51,15 @@ final class ScriptedCluster {
         }
     }
 
+    /** Ends a script, because few scripts ask for {@link #violation}. */
+    static final class SelfCheckException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        SelfCheckException(String facts) {
+            super("self-check: " + facts);
+        }
+    }
+
     private final VirtualTime time = new VirtualTime();
     private final Invariants invariants = new Invariants();
 

@@ -312,6 +312,14 @@ final class ScriptedWorker {
     }
 
     private final class ScriptListener implements ConsensusListener {
+        /** Throws outside the protocol's code, which would take the exception for a failed task. */
+        @Override
+        public void onViolation(String facts) {
+            cluster.time().schedule(0, () -> {
+                throw new ScriptedCluster.SelfCheckException(facts);
+            });
+        }
+
         @Override
         public void onChosen(int partition, Ballot ballot, Bytes key, Row row) {
             watchFeed.onChosen(partition, key, row);

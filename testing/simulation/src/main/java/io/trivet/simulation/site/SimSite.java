@@ -153,6 +153,11 @@ final class SimSite implements ConsensusListener {
     }
 
     @Override
+    public void onViolation(String facts) {
+        // The cluster's own listener reports it.
+    }
+
+    @Override
     public void onLearned(int partition, Ballot ballot, Bytes key, Optional<Row> row) {
         row.ifPresent(known -> run.rows().onKnown(this, key, known));
     }

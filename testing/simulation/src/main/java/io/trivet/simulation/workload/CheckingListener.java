@@ -70,8 +70,8 @@ public final class CheckingListener implements ConsensusListener {
     }
 
     @Override
-    public void onConflictingRows(int partition) {
-        cluster.invariants().report("invariant 1: " + node + " found two rows with one stamp in p" + partition);
+    public void onViolation(String facts) {
+        cluster.invariants().report("self-check of " + node + ": " + facts);
     }
 
     @Override

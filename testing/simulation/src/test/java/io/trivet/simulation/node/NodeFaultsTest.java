@@ -5,12 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
+import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
+import io.trivet.core.consensus.protocol.ReplicaStorage.Write;
 import io.trivet.fixture.VirtualTime;
 import io.trivet.membership.NodeList;
+import io.trivet.node.ClusterNode;
+import io.trivet.simulation.run.LogCapture;
 import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.RunProfile;
 import io.trivet.simulation.run.SeededRandom;
 import io.trivet.simulation.world.SimDatabase;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,6 +96,29 @@ final class NodeFaultsTest {
         run(25_000);
         assertEquals(excused, cluster.counters().undetectableRestores);
         assertNotSame(database, victim.database().orElseThrow(), "the worker is refilled in both cases");
+    }
+
+    @Test
+    void aWorkerThatHasLostAPromiseReportsItAndIsRefilled() {
+        ClusterNode node = victim.process().node();
+        database.rows().apply(Write.acceptorState(0, AcceptorState.INITIAL, false));
+        victim.process().breakConnections();
+        List<String> errors = new ArrayList<>();
+        LogCapture.during(
+                () -> {
+                    cluster.time().runUntil(cluster.time().now() + 30_000);
+                    return null;
+                },
+                event -> {
+                    if (event.getLevel() == Level.ERROR) {
+                        errors.add(event.getFormattedMessage());
+                    }
+                });
+        assertTrue(cluster.invariants().violation().orElseThrow().contains("the database has lost"));
+        assertEquals(1, node.violations());
+        assertEquals(1, errors.size());
+        assertTrue(errors.get(0).startsWith(ClusterNode.VIOLATION_MESSAGE), errors::toString);
+        assertNotSame(database, victim.database().orElseThrow());
     }
 
     @Test

@@ -48,12 +48,28 @@ final class AcceptRound {
 
     Future<Void> start(String reason) {
         leadership.env().listener().onProposed(proposer.partition(), queue.key(), row, reason);
+        if (!raisesStamp()) {
+            queue.chosenRow().onViolation("was about to store the stamp " + row.stamp());
+            return Future.failedFuture(ConsensusException.LEADERSHIP_ENDED);
+        }
         settlingRound = sent.unsettled().onWriteStarted();
         sent.observers().onSent(queue.key(), row);
         sendToMissing(
                 leadership.timeLimits().firstResendMillis(accept, proposer.replicas()),
                 leadership.nowMillis() + leadership.timeLimits().timeoutMillis(accept));
         return chosen.future();
+    }
+
+    /** A self-check: a new row has the leader's ballot, and a higher stamp than the row that it replaces. */
+    boolean raisesStamp() {
+        ChosenRow before = queue.chosenRow();
+        // Only a forged message brings a stamp that a leader cannot exceed, and no message may fail a self-check.
+        boolean forged = before.stamp().ballot().isAbove(proposer.ballot())
+                || row.stamp().step() < 0;
+        return row.stamp().ballot().equals(proposer.ballot())
+                && (row.stamp().isAbove(before.stamp())
+                        || forged
+                        || row.equals(before.row().orElse(null)));
     }
 
     private void sendToMissing(long delayMillis, long deadlineMillis) {

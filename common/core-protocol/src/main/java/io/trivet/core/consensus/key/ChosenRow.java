@@ -7,6 +7,7 @@ import io.trivet.core.data.Intent;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.RowStamp;
 import java.util.Optional;
 
 /**
@@ -126,7 +127,15 @@ public final class ChosenRow {
     }
 
     long step() {
-        return row.map(r -> r.stamp().step()).orElse(0L);
+        return stamp().step();
+    }
+
+    RowStamp stamp() {
+        return row.isPresent() ? row.get().stamp() : RowStamp.NONE;
+    }
+
+    void onViolation(String action) {
+        context.leadership().onViolation(action + ", while its chosen row of " + key + " has the stamp " + stamp());
     }
 
     /** Until the leader knows the metadata, any value with a TTL may have expired (rule follow-the-stored-time). */

@@ -107,6 +107,7 @@ public final class KeyQueue {
     }
 
     public void submit(PendingOperation pending) {
+        pending.answerFrom(chosenRow);
         if (pending.isRead()) {
             read(
                     pending,

@@ -8,6 +8,7 @@ import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.Operation;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.StoredHistory;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -22,6 +23,10 @@ public final class PendingOperation {
     private final Runnable onAnswered;
     private Future<Void> confirmation = NOT_REQUESTED;
     private OperationOutcome pendingOutcome = Rejected.because(Reason.NOT_LEADER);
+
+    // Both are null until they are set, because an Optional would allocate for each operation.
+    private ChosenRow chosenRow;
+    private RowStamp outdatedStamp;
 
     public PendingOperation(OperationRequest request, Promise<OperationResponse> promise, Runnable onAnswered) {
         this.request = request;
@@ -69,6 +74,15 @@ public final class PendingOperation {
         return pendingOutcome;
     }
 
+    void answerFrom(ChosenRow row) {
+        chosenRow = row;
+    }
+
+    /** The outcome depends on a change that the chosen row does not have yet. */
+    void requireNextRow() {
+        outdatedStamp = chosenRow.stamp();
+    }
+
     /** Only the first response counts. */
     public void respond(OperationOutcome outcome) {
         respond(outcome, 0);
@@ -76,9 +90,23 @@ public final class PendingOperation {
 
     /** The key's newest id keeps the gateway from creating ids that are too old for it (rule reject-future-ids). */
     void respond(OperationOutcome outcome, long newestIdMillis) {
-        if (promise.tryComplete(new OperationResponse(limitToRequest(outcome), newestIdMillis))) {
+        if (!promise.future().isComplete() && !restsOnChosenRow(outcome)) {
+            chosenRow.onViolation("was about to answer from a row that is not chosen");
+            respond(isRead() ? Rejected.because(Reason.NOT_LEADER) : new OperationOutcome.Unknown());
+        } else if (promise.tryComplete(new OperationResponse(limitToRequest(outcome), newestIdMillis))) {
             onAnswered.run();
         }
+    }
+
+    /** A self-check that every answer passes, whichever code has produced it. */
+    boolean restsOnChosenRow(OperationOutcome outcome) {
+        if (outcome instanceof Rejected || outcome instanceof OperationOutcome.Unknown) {
+            return true;
+        }
+        if (outcome instanceof OperationOutcome.Found found && found.row().isPresent()) {
+            return found.row().get().stamp().equals(chosenRow.stamp());
+        }
+        return chosenRow.isKnown() && !chosenRow.stamp().equals(outdatedStamp);
     }
 
     private OperationOutcome limitToRequest(OperationOutcome outcome) {

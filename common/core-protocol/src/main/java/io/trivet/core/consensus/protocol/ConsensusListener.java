@@ -37,10 +37,10 @@ public interface ConsensusListener {
 
     default void onPurge(int partition, Ballot ballot, Bytes key, Row tombstone) {}
 
-    /** This replica found two different rows with the same stamp. It now refuses all requests except prepares. */
-    default void onConflictingRows(int partition) {}
+    /** A self-check has found a bug or lost state, and the replica has stopped. The facts contain no values. */
+    void onViolation(String facts);
 
-    /** The leader is sure of this damage. It may report the same damage again. */
+    /** This damage is certain. It may be reported again. */
     default void onDamage(RowDamage damage) {}
 
     /** A replica of the key is damaged, and the reachable replicas cannot tell the right row. Its requests fail. */

@@ -10,7 +10,7 @@ public record RowDamage(int partition, Bytes key, int worker, Kind kind) {
         WRONG,
         /** The row cannot be read, or does not match its digest. The leader tries to repair it. */
         UNREADABLE,
-        /** The repair of an unreadable row has failed, so the worker needs a refill. */
+        /** The repair of an unreadable row has failed, or another row has its stamp. The worker needs a refill. */
         UNREPAIRABLE,
         /** A scan has met a page that cannot be read. The key is unknown, so no repair follows. */
         BAD_PAGE

@@ -11,6 +11,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
 import io.trivet.core.consensus.protocol.ReplicaStorage.Write;
 import io.trivet.core.consensus.protocol.UnreadableRowException;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.topology.PartitionConfig;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -35,7 +36,8 @@ public final class Acceptor {
     /** The promise before the current one, if this process has seen it. */
     private Ballot previousPromise = Ballot.NONE;
 
-    private boolean hasConflictingRows;
+    /** A key for which a different row with the stored row's stamp has arrived. Either of the two may be wrong. */
+    private Optional<Bytes> conflictingKey = Optional.empty();
 
     public Acceptor(int partition, int self, AcceptorState recovered) {
         this.partition = partition;
@@ -121,7 +123,7 @@ public final class Acceptor {
             return wrongEpoch();
         }
         // A promise rules out every lower ballot. Otherwise an old leader could still get rows chosen.
-        if (hasConflictingRows || ballot.isBelow(state.promised())) {
+        if (conflictingKey.isPresent() || ballot.isBelow(state.promised())) {
             return new DurableAnswer.Reply(new ReplicaResponse.Refused(state.promised()));
         }
         Optional<AcceptorState> raised = Optional.empty();
@@ -131,7 +133,7 @@ public final class Acceptor {
             raised = Optional.of(state);
         }
         return new DurableAnswer.Commit(
-                Write.rows(partition, raised, request.entries()), committed -> accepted(ballot, committed));
+                Write.rows(partition, raised, request.entries()), committed -> accepted(request, committed));
     }
 
     /**
@@ -161,10 +163,11 @@ public final class Acceptor {
                 .isPresent();
     }
 
-    private ReplicaResponse accepted(Ballot ballot, CommitResult committed) {
-        durablePromise = Ballot.max(durablePromise, ballot);
+    private ReplicaResponse accepted(ReplicaRequest.Accept request, CommitResult committed) {
+        durablePromise = Ballot.max(durablePromise, request.ballot());
         if (committed.hasConflict()) {
-            hasConflictingRows = true;
+            int index = committed.rows().indexOf(RowStatus.CONFLICT);
+            conflictingKey = Optional.of(request.entries().get(index).key());
             return new ReplicaResponse.Refused(state.promised());
         }
         List<Boolean> stored = new ArrayList<>(committed.rows().size());
@@ -224,7 +227,7 @@ public final class Acceptor {
 
     /** Whether this ballot is the current promise, and that promise is durable. */
     public boolean hasPromised(Ballot ballot) {
-        return ballot.equals(durablePromise) && ballot.equals(state.promised()) && !hasConflictingRows;
+        return ballot.equals(durablePromise) && ballot.equals(state.promised()) && conflictingKey.isEmpty();
     }
 
     private DurableAnswer wrongEpoch() {
@@ -263,7 +266,7 @@ public final class Acceptor {
         return state.promised();
     }
 
-    public boolean hasConflictingRows() {
-        return hasConflictingRows;
+    Optional<Bytes> conflictingKey() {
+        return conflictingKey;
     }
 }

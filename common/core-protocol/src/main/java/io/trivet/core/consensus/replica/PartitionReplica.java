@@ -13,7 +13,9 @@ import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
+import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.data.Ballot;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.topology.PartitionConfig;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -31,6 +33,7 @@ final class PartitionReplica {
     private int probedLeader;
     private int preferredLeader;
     private int successor = Rejected.NO_HINT;
+    private long nextElectionAt = Long.MIN_VALUE;
     private boolean closed;
 
     PartitionReplica(
@@ -50,8 +53,9 @@ final class PartitionReplica {
 
     Future<ReplicaResponse> handle(ReplicaRequest<?> request) {
         return acceptor.decide(request).execute(storage).onSuccess(response -> {
-            if (acceptor.hasConflictingRows()) {
-                env.listener().onConflictingRows(partition);
+            Optional<Bytes> key = acceptor.conflictingKey();
+            if (key.isPresent()) {
+                env.listener().onDamage(new RowDamage(partition, key.get(), env.self(), RowDamage.Kind.UNREPAIRABLE));
                 resign("the local replica has conflicting rows");
             }
         });
@@ -187,6 +191,7 @@ final class PartitionReplica {
             // Commits keep their order, so this mark precedes every later promise (rule compare-all-after-damage).
             storage.commit(acceptor.markDamaged());
         }
+        nextElectionAt = ended.leadership().nextElectionAt();
         leader = leader.filter(present -> present != ended);
     }
 
@@ -198,7 +203,8 @@ final class PartitionReplica {
     }
 
     boolean mayLead() {
-        return !closed && isReplica() && !acceptor.hasConflictingRows() && !isSpared();
+        boolean mustWait = env.scheduler().nowMillis() < nextElectionAt;
+        return !closed && !mustWait && isReplica() && acceptor.conflictingKey().isEmpty() && !isSpared();
     }
 
     private boolean isSpared() {

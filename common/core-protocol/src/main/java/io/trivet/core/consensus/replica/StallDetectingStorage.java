@@ -41,6 +41,7 @@ public final class StallDetectingStorage implements ReplicaStorage {
     private static final int LARGE_COMMIT_FACTOR = 4;
 
     private final ReplicaStorage storage;
+    private final PromiseCheck promises;
     private final Scheduler scheduler;
     private final Listener listener;
     // Reads use another connection, so their progress says nothing about commits.
@@ -50,8 +51,13 @@ public final class StallDetectingStorage implements ReplicaStorage {
     private boolean lost;
 
     public StallDetectingStorage(
-            ReplicaStorage storage, Scheduler scheduler, LongSupplier stallMillis, Listener listener) {
+            ReplicaStorage storage,
+            PromiseCheck promises,
+            Scheduler scheduler,
+            LongSupplier stallMillis,
+            Listener listener) {
         this.storage = storage;
+        this.promises = promises;
         this.scheduler = scheduler;
         this.listener = listener;
         this.commits = new Progress(() -> (largeCommits > 0 ? LARGE_COMMIT_FACTOR : 1) * stallMillis.getAsLong());
@@ -64,16 +70,16 @@ public final class StallDetectingStorage implements ReplicaStorage {
 
     @Override
     public Future<Map<Integer, AcceptorState>> recover() {
-        return reportFailure(storage.recover());
+        return reportFailure(promises.recover(storage));
     }
 
     @Override
     public Future<CommitResult> commit(Write write) {
         if (!hasLargeRow(write)) {
-            return commits.watch(() -> storage.commit(write));
+            return commits.watch(() -> promises.commit(storage, write));
         }
         largeCommits++;
-        return commits.watch(() -> storage.commit(write)).andThen(done -> largeCommits--);
+        return commits.watch(() -> promises.commit(storage, write)).andThen(done -> largeCommits--);
     }
 
     private static boolean hasLargeRow(Write write) {

@@ -179,7 +179,7 @@ class AcceptorTest {
     void refusesEverythingButPreparesAfterConflictingRows() {
         replica.accept(MIDDLE, entry("k", MIDDLE, "v"));
         assertEquals(refused(MIDDLE), replica.accept(MIDDLE, entry("k", MIDDLE, "conflicting")));
-        assertTrue(replica.acceptor().hasConflictingRows());
+        assertEquals(Optional.of(Bytes.utf8("k")), replica.acceptor().conflictingKey());
         assertEquals(refused(MIDDLE), replica.accept(MIDDLE, entry("other", MIDDLE, "v")));
         assertFalse(replica.acceptor().hasPromised(MIDDLE));
         assertEquals(refused(MIDDLE), replica.call(read(MIDDLE, "k")));

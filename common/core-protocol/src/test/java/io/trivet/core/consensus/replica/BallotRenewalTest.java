@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.leader.Leader;
-import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
@@ -13,6 +12,7 @@ import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Row;
+import io.trivet.fixture.SelfCheckFailures;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class BallotRenewalTest {
     private final Leader leader;
     private boolean replicasAreSilent;
 
-    private final class Recorder implements ConsensusListener {
+    private final class Recorder extends SelfCheckFailures.Listener {
         @Override
         public void onLearned(int partition, Ballot ballot, Bytes key, Optional<Row> row) {
             learned.add(key);

@@ -19,15 +19,18 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.fixture.SelfCheckFailures;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Factories and test doubles for the replication protocol. */
@@ -71,7 +74,7 @@ public final class ConsensusFixtures {
     /** Creates an environment without randomness. */
     public static ReplicaEnvironment environment(
             int self, ReplicaClient client, Scheduler scheduler, ConsensusSettings settings) {
-        return environment(self, client, scheduler, settings, new ConsensusListener() {});
+        return environment(self, client, scheduler, settings, new SelfCheckFailures.Listener());
     }
 
     static ReplicaEnvironment environment(
@@ -86,6 +89,14 @@ public final class ConsensusFixtures {
     /** Creates an environment for worker 1 in which every request fails. */
     public static ReplicaEnvironment isolatedEnvironment(Scheduler scheduler, ConsensusSettings settings) {
         return environment(1, (worker, request) -> Future.failedFuture("no replica is reachable"), scheduler, settings);
+    }
+
+    static PromiseCheck promiseCheck() {
+        Function<String, Throwable> report = facts -> {
+            new SelfCheckFailures.Listener().onViolation(facts);
+            return new IllegalStateException(facts);
+        };
+        return new PromiseCheck(new HashMap<>(), report, report);
     }
 
     /** A scheduler whose clock moves only when the test advances it. */

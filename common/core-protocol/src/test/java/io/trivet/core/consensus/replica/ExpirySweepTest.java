@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.leader.Leader;
-import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
@@ -19,6 +18,7 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
+import io.trivet.fixture.SelfCheckFailures;
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.TreeMap;
@@ -39,7 +39,7 @@ final class ExpirySweepTest {
     private int renewals;
     private int watermarkWrites;
 
-    private final class Counter implements ConsensusListener {
+    private final class Counter extends SelfCheckFailures.Listener {
         @Override
         public void onPurge(int partition, Ballot ballot, Bytes key, Row tombstone) {
             purges++;

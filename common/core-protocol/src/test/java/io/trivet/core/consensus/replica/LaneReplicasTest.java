@@ -16,6 +16,7 @@ import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.core.data.Author;
 import io.trivet.core.data.Ballot;
@@ -119,6 +120,7 @@ class LaneReplicasTest {
         cluster.replica().handle(new ReplicaRequest.Accept(P, ballot, List.of(new Row.Entry(key, conflicting))));
         assertEquals(Map.of(), cluster.replica().leaderBallots());
         assertEquals(Reason.STALE_MAP, rejection(put("k", 2)).reason());
+        assertEquals(List.of(new RowDamage(P, key, SELF, RowDamage.Kind.UNREPAIRABLE)), cluster.damage);
     }
 
     @Test

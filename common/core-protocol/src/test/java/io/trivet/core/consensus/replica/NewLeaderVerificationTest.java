@@ -16,6 +16,7 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.ClusterMapBuilder;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.fixture.SelfCheckFailures;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
@@ -65,7 +66,7 @@ final class NewLeaderVerificationTest {
     }
 
     private void open(int worker, long digestMillis) {
-        ConsensusListener listener = new ConsensusListener() {
+        ConsensusListener listener = new SelfCheckFailures.Listener() {
             @Override
             public void onVerified(int partition, Ballot ballot) {
                 verified.add(partition);

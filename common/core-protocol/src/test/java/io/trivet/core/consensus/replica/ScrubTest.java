@@ -21,6 +21,7 @@ import io.trivet.core.data.TestRows;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
+import io.trivet.fixture.SelfCheckFailures;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,7 +95,7 @@ final class ScrubTest {
     }
 
     private void restart() {
-        ConsensusListener listener = new ConsensusListener() {
+        ConsensusListener listener = new SelfCheckFailures.Listener() {
             @Override
             public void onDamage(RowDamage damage) {
                 reports.add(damage);

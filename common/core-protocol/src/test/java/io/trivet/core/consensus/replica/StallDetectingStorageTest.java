@@ -24,8 +24,8 @@ class StallDetectingStorageTest {
     private final ManualScheduler scheduler = new ManualScheduler();
     private final DelayedStorage store = new DelayedStorage(new InMemoryStorage(new InMemoryRows(0)));
     private final List<String> events = new ArrayList<>();
-    private final StallDetectingStorage monitored =
-            new StallDetectingStorage(store, scheduler, () -> STALL_MILLIS, listener());
+    private final StallDetectingStorage monitored = new StallDetectingStorage(
+            store, ConsensusFixtures.promiseCheck(), scheduler, () -> STALL_MILLIS, listener());
 
     private StallDetectingStorage.Listener listener() {
         return new StallDetectingStorage.Listener() {

@@ -8,10 +8,12 @@ import io.trivet.core.consensus.protocol.ReplicaClient;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.consensus.replica.ConsensusFixtures.DelayedStorage;
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Precondition;
+import io.trivet.fixture.SelfCheckFailures;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -34,6 +36,7 @@ final class ThreeReplicas {
     final List<ReplicaRequest<?>> sent = new ArrayList<>();
 
     final List<Promise<ReplicaResponse>> pendingResponses = new ArrayList<>();
+    final List<RowDamage> damage = new ArrayList<>();
     boolean othersAreSilent;
 
     void open(int preferredLeader) {
@@ -43,8 +46,12 @@ final class ThreeReplicas {
 
     /** Opens all replicas. Like a real worker, worker 1 closes its lane when its storage is lost. */
     void openWithoutMap() {
-        StallDetectingStorage monitored =
-                new StallDetectingStorage(storage, scheduler, () -> 1_000, new StallDetectingStorage.Listener() {
+        StallDetectingStorage monitored = new StallDetectingStorage(
+                storage,
+                ConsensusFixtures.promiseCheck(),
+                scheduler,
+                () -> 1_000,
+                new StallDetectingStorage.Listener() {
                     @Override
                     public void onLost(Throwable cause) {
                         replicas.get(SELF).close("the store is lost");
@@ -72,7 +79,13 @@ final class ThreeReplicas {
                 return ThreeReplicas.this.send(self, worker, request);
             }
         };
-        return ConsensusFixtures.environment(self, client, scheduler, ConsensusSettings.DEFAULT);
+        return ConsensusFixtures.environment(
+                self, client, scheduler, ConsensusSettings.DEFAULT, new SelfCheckFailures.Listener() {
+                    @Override
+                    public void onDamage(RowDamage found) {
+                        damage.add(found);
+                    }
+                });
     }
 
     private Future<ReplicaResponse> send(int self, int worker, ReplicaRequest<?> request) {
