@@ -8,6 +8,7 @@ import io.trivet.fixture.TestRun;
 import io.trivet.fixture.Waits;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.system.cluster.ClientEventLoop;
+import io.trivet.system.cluster.SelfCheckLog;
 import io.trivet.system.cluster.TestHttpClient.Answer;
 import io.trivet.system.damage.DataDirNode;
 import io.trivet.system.damage.DatabaseFiles;
@@ -88,6 +89,9 @@ class DamagedPagesIT {
         writer.shutdownNow();
         nodes.forEach(DataDirNode::kill);
         loop.close();
+        SelfCheckLog selfChecks = new SelfCheckLog();
+        nodes.forEach(node -> selfChecks.read(node.log()));
+        selfChecks.assertEmpty();
     }
 
     @Test

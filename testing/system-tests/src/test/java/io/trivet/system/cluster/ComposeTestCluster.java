@@ -139,7 +139,10 @@ public final class ComposeTestCluster implements ClusterUnderTest {
     public synchronized void close() {
         if (!closed) {
             closed = true;
+            SelfCheckLog selfChecks = new SelfCheckLog();
+            containers.keySet().forEach(name -> selfChecks.add(logOf(name)));
             compose("--profile", "grow", "down", "-v", "-t", "2");
+            selfChecks.assertEmpty();
         }
     }
 
@@ -177,14 +180,15 @@ public final class ComposeTestCluster implements ClusterUnderTest {
         return IpTables.isAvailable() ? Optional.of(new IpTables(this::addressOf)) : Optional.empty();
     }
 
+    private String logOf(String name) {
+        return shell.tryRun(List.of("docker", "logs", containers.get(name))).text();
+    }
+
     @Override
     public void saveDiagnostics(Path location) throws IOException {
         FailureDiagnostics diagnostics = new FailureDiagnostics(location);
         for (String name : names()) {
-            Files.writeString(
-                    location.resolve(name + ".log"),
-                    shell.tryRun(List.of("docker", "logs", containers.get(name)))
-                            .text());
+            Files.writeString(location.resolve(name + ".log"), logOf(name));
         }
         for (NodeUnderTest node : nodes()) {
             diagnostics.saveStatus(node, HttpAccess.PLAIN);

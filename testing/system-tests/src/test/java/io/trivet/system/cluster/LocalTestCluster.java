@@ -69,6 +69,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
     private final boolean clocks;
     private final boolean ownPostgres;
     private final TlsMode defaultTls;
+    private final SelfCheckLog selfChecks = new SelfCheckLog();
     private boolean closed;
 
     public LocalTestCluster(int controllers, int workers) throws IOException {
@@ -218,6 +219,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
 
     /** Drains the worker first if necessary. */
     public void remove(String worker) {
+        selfChecks.read(logOf(worker));
         run("remove", worker);
         workerSet.remove(worker);
     }
@@ -235,6 +237,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
 
     /** Starts the worker with an empty database and waits until it is ready. */
     public void replace(String worker) {
+        selfChecks.read(logOf(worker));
         run("replace", "-d", worker);
         workerSet.replace(worker);
     }
@@ -339,7 +342,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
     public void saveDiagnostics(Path location) throws IOException {
         FailureDiagnostics diagnostics = new FailureDiagnostics(location);
         for (NodeUnderTest node : nodes()) {
-            diagnostics.copy(node.name() + ".log", data.resolve(node.name()).resolve("log"));
+            diagnostics.copy(node.name() + ".log", logOf(node.name()));
             diagnostics.saveStatus(
                     node, LocalCluster.findAccess(data, node.port()).orElse(HttpAccess.PLAIN));
         }
@@ -347,6 +350,10 @@ public final class LocalTestCluster implements ClusterUnderTest {
             diagnostics.copy(
                     worker.name() + "-postgres.log", postgres(worker.name()).log());
         }
+    }
+
+    private Path logOf(String node) {
+        return data.resolve(node).resolve("log");
     }
 
     @Override
@@ -364,6 +371,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
             // A killed worker leaves its PostgreSQL running.
             workers().forEach(worker -> postgres(worker.name()).kill());
         }
+        nodes().forEach(node -> selfChecks.read(logOf(node.name())));
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
@@ -371,6 +379,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        selfChecks.assertEmpty();
     }
 
     /** Returns a port for the first controller such that all ports derived from it are free. */

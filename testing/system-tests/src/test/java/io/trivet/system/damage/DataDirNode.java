@@ -81,6 +81,10 @@ public final class DataDirNode {
                 .start();
     }
 
+    public Path log() {
+        return log;
+    }
+
     public void stop() {
         process.destroy();
         await("the end", () -> !isAlive() && !postgres().isRunning());
