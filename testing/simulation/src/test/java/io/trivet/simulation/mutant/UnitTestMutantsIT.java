@@ -20,7 +20,7 @@ final class UnitTestMutantsIT {
             new TestedMutant(
                     "stop-on-conflicting-rows: a replica with conflicting rows goes on",
                     "core.consensus.replica.LaneReplicasTest#conflictingRowsEndTheLeadership",
-                    in("Acceptor").remove("hasConflictingRows = true;")),
+                    in("Acceptor").remove("conflictingKey = Optional.of(request.entries().get(index).key());")),
             new TestedMutant(
                     "bootstrap-with-all-voters: a majority of the map voters is enough",
                     "core.topology.BootstrapSafetyCheckTest#aMajorityOfMapVotersIsNotEnough",
