@@ -8,9 +8,13 @@
 (* row remembers the replies of `recent` operations, and the highest       *)
 (* number that it has `forgotten`.                                         *)
 (*                                                                         *)
+(* Unlike other messages, an attempt arrives at most once: the transport   *)
+(* never repeats it, and hold-back-declines relies on that.                *)
+(*                                                                         *)
 (* Left out, besides what Register leaves out: clocks, and idempotency     *)
-(* keys that a gateway replaces. The code confirms a reply that needs no   *)
-(* new row like a read, which this module checks only for reads.           *)
+(* keys that a client supplies or a gateway replaces. The code confirms a  *)
+(* reply that needs no new row like a read, which this module checks only  *)
+(* for reads.                                                              *)
 (***************************************************************************)
 EXTENDS Register
 
@@ -39,8 +43,8 @@ Init ==
 (***************************************************************************)
 
 (* OperationDriver: the gateway has no response, and sends the operation   *)
-(* (again). Each attempt arrives at most once, but at any time. Attempts   *)
-(* that a leader rejects count as never sent, so they do not appear here.  *)
+(* (again). Attempts that a leader rejects count as never sent, so they do *)
+(* not appear here.                                                        *)
 SendAttempt(id) ==
     /\ result[id] = "nothing" /\ attempts[id] < MaxAttempts
     /\ attempts' = [attempts EXCEPT ![id] = @ + 1]
@@ -63,7 +67,8 @@ Record(b, id, reply) ==
 
 (* RetrySafety.mayReturn: nothing stops another attempt from being applied *)
 (* after a decline that is in no row. So the client gets such a decline    *)
-(* only if its gateway has sent no other attempt.                          *)
+(* only if its gateway has sent no other attempt. A retry gets here only   *)
+(* without record-duplicate-declines: the gateway trusts that rule.        *)
 ReturnUnrecordedDecline(attempt) ==
     /\ Obeys("hold-back-declines") => attempt.number > 1 \/ attempts[attempt.id] = 1
     /\ result[attempt.id] = "nothing"

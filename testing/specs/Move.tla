@@ -22,10 +22,10 @@ CONSTANTS
     MaxWrites
 
 VARIABLES
-    configs,    \* the config of each epoch so far; `next` is empty unless a move is running
-    isSynced,   \* whether a leader has reported the newest epoch as synced
-    written     \* the number of writes so far
-move == <<configs, isSynced, written>>
+    configs,   \* the config of each epoch so far; `next` is empty unless a move is running
+    removed,   \* the workers that have deleted their rows, because a config has removed them
+    written    \* the number of writes so far
+move == <<configs, removed, written>>
 
 EpochOf(b) == b \div 10
 Epoch == Len(configs)
@@ -40,7 +40,9 @@ Quorums(config) ==
     THEN {old \cup new : old \in Majorities(config.voters), new \in Majorities(config.next)}
     ELSE Majorities(config.voters)
 
-\* The other workers were replicas long ago. They missed the delete and the purge of the key's old value, 0.
+(* The other workers were replicas long before epoch 1, and still have     *)
+(* their rows. They have missed the delete and the purge of the key's old  *)
+(* value, 0.                                                               *)
 OldRow == [Absent EXCEPT !.ballot = 1, !.step = 1, !.writes = <<0>>]
 
 Init ==
@@ -48,8 +50,8 @@ Init ==
     /\ stored = [w \in Workers |-> IF w \in FirstVoters THEN Absent ELSE OldRow]
     /\ leader = [b \in Ballots |-> NewLeader]
     /\ sent = {}
-    /\ configs = <<[voters |-> FirstVoters, next |-> {}]>>
-    /\ isSynced = FALSE
+    /\ configs = <<[voters |-> FirstVoters, next |-> {}, syncedBy |-> 0]>>
+    /\ removed = {}
     /\ written = 0
 
 (***************************************************************************)
@@ -59,17 +61,17 @@ Init ==
 
 Publish(voters, next) ==
     /\ Epoch < MaxEpoch
-    /\ configs' = Append(configs, [voters |-> voters, next |-> next])
-    /\ isSynced' = FALSE
-    /\ UNCHANGED <<register, written>>
+    /\ configs' = Append(configs, [voters |-> voters, next |-> next, syncedBy |-> 0])
+    /\ UNCHANGED <<register, removed, written>>
 
 BeginOrRedirect == \E target \in Targets \ {Current.voters} : Publish(Current.voters, target)
 
 Abort == Current.next # {} /\ Publish(Current.voters, {})
 
+\* The sync of an earlier epoch does not count, because it may have had another target.
 Complete ==
     /\ Current.next # {}
-    /\ Obeys("sync-before-completing") => isSynced
+    /\ Obeys("sync-before-completing") => Current.syncedBy # 0
     /\ Publish(Current.next, {})
 
 (***************************************************************************)
@@ -86,21 +88,26 @@ PromiseAndWipe(w, b) ==
     /\ b > promise[w]
     /\ promise' = [promise EXCEPT ![w] = b]
     /\ stored' = [stored EXCEPT ![w] = RowAfterPromise(w, EpochOf(b))]
-    /\ UNCHANGED <<leader, sent>>
+    /\ removed' = IF AwaitsWipe(w, EpochOf(b)) THEN removed \ {w} ELSE removed
+    /\ UNCHANGED <<leader, sent, configs, written>>
 
-\* Acceptor.mayEnterByAccept: an Accept raises the promise too, but it wipes nothing.
-MayAccept(w, b) == Obeys("join-only-by-prepare") => ~AwaitsWipe(w, EpochOf(b))
+\* Acceptor.wasRemoved and Acceptor.mayEnterByAccept: an Accept raises the promise too, but it wipes nothing.
+MayAccept(w, b) ==
+    /\ w \in removed => w \in Replicas(Current)
+    /\ Obeys("join-only-by-prepare") => ~AwaitsWipe(w, EpochOf(b))
 
-\* All keys of a partition share one promise.
+\* All keys of a partition share one promise, so an Accept for another key raises it too.
 AcceptAnotherKey(w, b) == MayAccept(w, b) /\ Promise(w, b)
 
-(* Acceptor.applyConfig: a removed replica deletes its rows. It refuses    *)
-(* all earlier epochs from then on, as if it had promised round 0.         *)
+(* Acceptor.applyConfig: a removed replica deletes its row, and answers no *)
+(* more queries, but it keeps its promise. To keep the models small, only  *)
+(* a worker with a row from one of their epochs leaves.                    *)
 Leave(w) ==
     /\ w \notin Replicas(Current) /\ stored[w] \notin {Absent, OldRow}
     /\ stored' = [stored EXCEPT ![w] = Absent]
-    /\ promise' = [promise EXCEPT ![w] = IF Obeys("keep-promises-forever") THEN 10 * Epoch ELSE 0]
-    /\ UNCHANGED <<leader, sent>>
+    /\ removed' = removed \cup {w}
+    /\ promise' = IF Obeys("keep-promises-forever") THEN promise ELSE [promise EXCEPT ![w] = 0]
+    /\ UNCHANGED <<leader, sent, configs, written>>
 
 (***************************************************************************)
 (* The leaders                                                             *)
@@ -111,13 +118,14 @@ Write(b) ==
     /\ IsIdle(b) /\ written < MaxWrites
     /\ written' = written + 1
     /\ Send(b, [NextRow(b) EXCEPT !.writes = Append(@, written')])
-    /\ UNCHANGED <<configs, isSynced>>
+    /\ UNCHANGED <<configs, removed>>
 
 (* NewLeaderVerification: a joining replica may lack every row, and Learn  *)
 (* would then restamp them all. So a new leader also trusts a row that is  *)
 (* equal on the old voters of its quorum. That is safe for rows of earlier *)
-(* epochs, because the sync of this epoch copies them. It is not safe for  *)
-(* a row of this epoch, which may have been written after the sync.        *)
+(* epochs, because the sync of this epoch copies them. But a row of this   *)
+(* epoch may have reached only A and C after the sync, and the completed   *)
+(* move to ABD would lose it.                                              *)
 TrustOldVoters(b) ==
     LET config == ConfigOf(b)
         rows == {answer.row : answer \in {a \in leader[b].answers : a.from \in config.voters}}
@@ -127,33 +135,36 @@ TrustOldVoters(b) ==
                \A answer \in leader[b].answers : EpochOf(answer.row.ballot) < EpochOf(b)
         /\ Know(b, Newest(rows))
 
-(* JoiningReplicaSync: the leader copies its known row with Spread. It     *)
-(* reports the sync once every joining replica and a majority of the next  *)
-(* voters have answered. A replica that has answered has promised this     *)
-(* ballot and stores this row, unless it has got newer ones since.         *)
+(* JoiningReplicaSync: the leader copies its known row with Spread, unless *)
+(* the key is absent. A replica that has answered has promised this        *)
+(* ballot, and stores that row or has got a newer one since. The code      *)
+(* waits for the answer of every joining replica, but safety needs only    *)
+(* its promise, which has wiped it.                                        *)
 ReportSync(b) ==
     LET hasPromised == {w \in Workers : promise[w] >= b}
         hasRow == {w \in hasPromised : ~IsNewer(leader[b].known, stored[w])}
-    IN  /\ EpochOf(b) = Epoch /\ Current.next # {} /\ Knows(b)
+    IN  /\ EpochOf(b) = Epoch /\ Current.next # {} /\ Current.syncedBy = 0 /\ Knows(b)
         /\ Obeys("sync-every-joiner") => Joining(Current) \subseteq hasPromised
         /\ leader[b].known = Absent \/ HasQuorum(hasRow, Majorities(Current.next))
-        /\ isSynced' = TRUE
-        /\ UNCHANGED <<register, configs, written>>
+        /\ configs' = [configs EXCEPT ![Epoch].syncedBy = b]
+        /\ UNCHANGED <<register, removed, written>>
 
 \* The steps of Register, for the replicas and quorums of one ballot.
 StepOfBallot(b) ==
     LET quorums == Quorums(ConfigOf(b)) IN
-    \/ Learn(b, quorums) \/ TrustOldVoters(b) \/ Choose(b, quorums)
-    \/ ConfigOf(b).next # {} /\ Spread(b)
+    \/ Learn(b, quorums) \/ TrustOldVoters(b) \/ Choose(b, quorums) \/ Spread(b)
     \/ \E w \in Replicas(ConfigOf(b)) :
-        \/ PromiseAndWipe(w, b) \/ AcceptAnotherKey(w, b) \/ Answer(w, b, quorums)
+        \/ AcceptAnotherKey(w, b)
+        \/ w \notin removed /\ (Answer(w, b, quorums) \/ OverwriteOrphan(w, b))
         \/ \E message \in sent : message.ballot = b /\ MayAccept(w, b) /\ Accept(w, message)
 
 Next ==
     \/ BeginOrRedirect \/ Abort \/ Complete
-    \/ \E w \in Workers : Leave(w) /\ UNCHANGED move
+    \/ \E w \in Workers : Leave(w)
     \/ \E b \in {b \in Ballots : EpochOf(b) <= Epoch} :
-        Write(b) \/ ReportSync(b) \/ (StepOfBallot(b) /\ UNCHANGED move)
+        \/ Write(b) \/ ReportSync(b)
+        \/ \E w \in Replicas(ConfigOf(b)) : PromiseAndWipe(w, b)
+        \/ StepOfBallot(b) /\ UNCHANGED move
 
 Spec == Init /\ [][Next]_<<register, move>>
 
@@ -180,10 +191,13 @@ NoReadIsStale ==
 
 HasWrite(b) == Knows(b) /\ leader[b].known.writes # <<>>
 
+\* Leader 21 confirms a write, leader 22 takes over and syncs it, and then the move completes.
 MoveCompletesAfterFailover ==
-    /\ Current.voters # FirstVoters
-    /\ \E first, second \in Ballots : second = first + 1 /\ HasWrite(first) /\ HasWrite(second)
+    Current.voters # FirstVoters /\ configs[2].syncedBy = 22 /\ HasWrite(21) /\ HasWrite(22)
 
 MoveIsAbortedAfterWrite ==
-    Epoch = 3 /\ Current = configs[1] /\ \E b \in Ballots : EpochOf(b) = 2 /\ HasWrite(b)
+    Epoch = 3 /\ Current = configs[1] /\ HasWrite(21)
+
+MoveCompletesAfterRedirect ==
+    Epoch = 4 /\ Current.voters = configs[3].next /\ configs[2].next # configs[3].next /\ HasWrite(21)
 =============================================================================

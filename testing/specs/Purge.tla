@@ -26,7 +26,7 @@ purge == <<watermark, purging, purges>>
 IsAbsent(row) == row.ballot = 0
 IsTombstone(row) == ~IsAbsent(row) /\ row.writes[Len(row.writes)] % 2 = 0
 
-\* No row is left. The invariants still need the writes, but no action decides by them.
+\* No row is left. The invariants still need the history, but no action decides by that of an absent row.
 Without(tombstone) == [Absent EXCEPT !.writes = tombstone.writes]
 
 \* Leader 1 has put the value 1 on all replicas, and its Accept may still arrive again.
@@ -53,7 +53,9 @@ Apply(b, id) ==
 
 (* TombstonePurge.isAllowed: all Accepts of the deleted value have at most *)
 (* the tombstone's ballot. A replica that has promised a higher ballot     *)
-(* refuses them, even after the tombstone has gone.                        *)
+(* refuses them, even after the tombstone has gone. The code also waits if *)
+(* a repair has sent the key under this ballot. This model shows that      *)
+(* safety does not need that.                                              *)
 MayPurge(b) ==
     /\ IsIdle(b) /\ IsTombstone(leader[b].known)
     /\ Obeys("purge-under-newer-ballot") => leader[b].known.ballot < b
@@ -91,16 +93,26 @@ Remove(w, message) ==
     /\ stored' = [stored EXCEPT ![w] = Without(message.row)]
     /\ UNCHANGED <<promise, leader, sent, purge>>
 
-\* KeyQueue.overwriteOrphan: a replica that has kept a purged tombstone gets a new tombstone.
-ReplaceTombstone(w, b) ==
-    /\ IsIdle(b) /\ IsAbsent(leader[b].known) /\ promise[w] = b /\ ~IsAbsent(stored[w])
-    /\ Send(b, [NextRow(b) EXCEPT !.forgotten = Forgotten(leader[b].known)])
+\* KeyQueue.overwriteOrphan: a replica that has missed a purge gets a new tombstone, which starts from the watermark.
+WriteTombstone(b, absent) == Send(b, [absent EXCEPT !.ballot = b, !.step = 1, !.forgotten = Forgotten(absent)])
+
+Repair(w, b) ==
+    IF IsIdle(b) /\ IsAbsent(leader[b].known)
+    THEN promise[w] = b /\ ~IsAbsent(stored[w]) /\ WriteTombstone(b, leader[b].known)
+    ELSE OverwriteOrphan(w, b)
+
+\* RowVote: a new leader does the same if it finds such a tombstone beside a replica without a row.
+LearnPurged(b) ==
+    LET rows == {answer.row : answer \in leader[b].answers} IN
+    /\ IsLearning(b) /\ Answered(b) \in Majorities(Workers) /\ \E row \in rows : IsAbsent(row)
+    /\ IsTombstone(Newest(rows)) /\ Newest(rows).forgotten <= watermark
+    /\ WriteTombstone(b, Without(Newest(rows)))
 
 \* The steps of Register. Spread also sends the tombstone to replicas that lack it.
 StepOfBallot(b) ==
     LET quorums == Majorities(Workers) IN
-    \/ Learn(b, quorums) \/ Choose(b, quorums) \/ Spread(b)
-    \/ \E w \in Workers : Promise(w, b) \/ Answer(w, b, quorums) \/ ReplaceTombstone(w, b)
+    \/ Learn(b, quorums) \/ LearnPurged(b) \/ Choose(b, quorums) \/ Spread(b)
+    \/ \E w \in Workers : Promise(w, b) \/ Answer(w, b, quorums) \/ Repair(w, b)
 
 Next ==
     \/ \E b \in Ballots :

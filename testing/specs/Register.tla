@@ -17,8 +17,9 @@
 (* what it has committed.                                                  *)
 (*                                                                         *)
 (* Left out: damaged and restored databases, batches of writes, expiry,    *)
-(* and the leader's cache. A leader that evicts a key or renews its ballot *)
-(* keeps its known row in the code, while a new ballot here learns it anew.*)
+(* and the leader's cache. In the code, a leader reloads an evicted key    *)
+(* from its own database, and may keep its known rows when it renews its   *)
+(* ballot. Here, it never evicts, and each ballot learns the key again.    *)
 (***************************************************************************)
 EXTENDS Rules
 
@@ -35,8 +36,8 @@ Majorities(voters) == {some \in SUBSET voters : 2 * Cardinality(some) > Cardinal
 
 (***************************************************************************)
 (* Rows. The ballot and the step are the row's stamp. Instead of a value,  *)
-(* a row has the sequence of all writes that have led to it, so that a     *)
-(* lost or repeated write is visible. Key explains the other two fields.   *)
+(* a row has the history of all writes that have led to it, so that a lost *)
+(* or repeated write is visible. Key explains the other two fields.        *)
 (***************************************************************************)
 Absent == [ballot |-> 0, step |-> 0, writes |-> <<>>, recent |-> {}, forgotten |-> 0]
 
@@ -92,12 +93,6 @@ Accept(w, message) ==
                      THEN [leader EXCEPT ![b].accepted = @ \cup {w}] ELSE leader
         /\ UNCHANGED sent
 
-\* DurableAnswer: a replica answers only after its commit, so a restart changes nothing.
-Restart(w) ==
-    /\ ~Obeys("store-before-answering")
-    /\ promise' = [promise EXCEPT ![w] = 0]
-    /\ UNCHANGED <<stored, leader, sent>>
-
 (***************************************************************************)
 (* The leaders                                                             *)
 (***************************************************************************)
@@ -121,11 +116,10 @@ NextRow(b) == [leader[b].known EXCEPT !.ballot = b, !.step = @ + 1]
 (* writes the row again under its own ballot, so that the row beats every  *)
 (* row that an earlier leader may have left on the other replicas.         *)
 Learn(b, quorums) ==
-    /\ IsLearning(b) /\ leader[b].answers # {}
-    /\ Obeys("learn-from-quorum") => HasQuorum(Answered(b), quorums)
+    /\ IsLearning(b) /\ HasQuorum(Answered(b), quorums)
     /\ LET newest == Newest({answer.row : answer \in leader[b].answers})
            holders == {answer.from : answer \in {a \in leader[b].answers : HasSameStamp(a.row, newest)}}
-       IN  IF holders = Answered(b) \/ HasQuorum(holders, quorums) THEN Know(b, newest)
+       IN  IF HasQuorum(holders, quorums) \/ ~Obeys("learn-from-quorum") THEN Know(b, newest)
            ELSE IF Obeys("restamp-before-use") THEN Send(b, [newest EXCEPT !.ballot = b])
            ELSE Send(b, newest)
 
@@ -134,28 +128,37 @@ Choose(b, quorums) ==
     /\ IsWriting(b) /\ HasQuorum(leader[b].accepted, quorums)
     /\ Know(b, leader[b].writing)
 
-\* AcceptRound resends its row until the leadership ends. So this action never happens.
-GiveUp(b) ==
-    /\ ~Obeys("finish-every-write") /\ IsWriting(b)
-    /\ leader' = [leader EXCEPT ![b] = NewLeader]
-    /\ UNCHANGED <<promise, stored, sent>>
-
 \* KeyRepair.push: only a known row may travel with its old stamp.
 Spread(b) ==
     /\ IsIdle(b) /\ leader[b].known.ballot > 0
     /\ sent' = sent \cup {[ballot |-> b, row |-> leader[b].known]}
     /\ UNCHANGED <<promise, stored, leader>>
 
-\* KeyQueue.overwriteOrphan: w has a newer row that was never chosen. An absent key gets a tombstone.
+(* KeyQueue.overwriteOrphan: w has a newer row that was never chosen. Its  *)
+(* ballot is lower than b, so restamping the known row beats it. An absent *)
+(* key has step 0, and gets a first row without a value.                   *)
 OverwriteOrphan(w, b) ==
     /\ IsIdle(b) /\ promise[w] = b /\ IsNewer(stored[w], leader[b].known)
     /\ Send(b, [leader[b].known EXCEPT !.ballot = b, !.step = Max({@, 1})])
+
+(* Two bugs that never happen while the rules are obeyed. DurableAnswer    *)
+(* lets a replica answer only after its commit, so a restart changes       *)
+(* nothing. AcceptRound resends its row until the leadership ends.         *)
+RestartAndForget(w) ==
+    /\ ~Obeys("store-before-answering")
+    /\ promise' = [promise EXCEPT ![w] = 0]
+    /\ UNCHANGED <<stored, leader, sent>>
+
+GiveUp(b) ==
+    /\ ~Obeys("finish-every-write") /\ IsWriting(b)
+    /\ leader' = [leader EXCEPT ![b] = NewLeader]
+    /\ UNCHANGED <<promise, stored, sent>>
 
 \* All of the above, for a key whose replicas never change.
 RegisterNext ==
     LET quorums == Majorities(Workers) IN
     \/ \E w \in Workers, b \in Ballots : Promise(w, b) \/ Answer(w, b, quorums) \/ OverwriteOrphan(w, b)
-    \/ \E w \in Workers : Restart(w) \/ \E message \in sent : Accept(w, message)
+    \/ \E w \in Workers : RestartAndForget(w) \/ \E message \in sent : Accept(w, message)
     \/ \E b \in Ballots : Learn(b, quorums) \/ Choose(b, quorums) \/ GiveUp(b) \/ Spread(b)
 
 (***************************************************************************)

@@ -11,8 +11,9 @@
 (* then try again elsewhere, which is another attempt with the same id.    *)
 (*                                                                         *)
 (* Left out: time (any intent may be aborted at any moment), anchors that  *)
-(* forget decisions, transactions without writes, locks and expiry. A      *)
-(* snapshot has one lane for each key, and its leaders do not change.      *)
+(* forget decisions, locks, expiry, and intents on keys that are only      *)
+(* read, which an attempt uses after its reads have changed. A snapshot    *)
+(* marks each key separately, and its leaders do not change.               *)
 (***************************************************************************)
 EXTENDS Rules
 
@@ -69,9 +70,11 @@ Change(key, nextValue, nextIntent) ==
 DropIntent(key) == Change(key, value[key], None)
 ApplyIntent(key) == Change(key, Append(value[key], Plan[intent[key].stamp.attempt].id), None)
 
+Count(writer, writers) == Cardinality({i \in 1..Len(writers) : writers[i] = writer})
+Puts == UNION {{<<key, n>> : n \in 1..Count("put", value[key])} : key \in Keys}
+
 Put(key) ==
-    /\ IsFree(key)
-    /\ Cardinality({<<k, i>> \in Keys \X (1..Len(Plan) + MaxPuts) : i <= Len(value[k]) /\ value[k][i] = "put"}) < MaxPuts
+    /\ IsFree(key) /\ Cardinality(Puts) < MaxPuts
     /\ Change(key, Append(value[key], "put"), intent[key])
     /\ UNCHANGED <<decision, gateway, created, resolves>>
 
@@ -81,15 +84,17 @@ Put(key) ==
 
 Stamp(t, key, number) == [attempt |-> t, key |-> key, number |-> number]
 
+\* The name of the anchor's intent. A gateway that claims other keys too early would have to guess it.
+AnchorStamp(t) == IF Anchor(t) \in Claimed(t) THEN gateway[t].stamps[Anchor(t)] ELSE Stamp(t, Anchor(t), 1)
+
 \* Steps 1 and 2, at the leader. IntentApplier.writeIntent: a claim reaches its key, perhaps long after the decision.
 Claim(t, key) ==
     LET stamp == Stamp(t, key, IF Stamp(t, key, 1) \in created THEN 2 ELSE 1)
-        anchor == IF Anchor(t) \in Claimed(t) THEN gateway[t].stamps[Anchor(t)] ELSE Stamp(t, Anchor(t), 1)
     IN  /\ intent[key] = None /\ stamp \notin created
         /\ stamp.number = 2 => Cardinality({s \in created : s.number = 2}) < MaxRepeats
         /\ IF key = Anchor(t) THEN Obeys("anchor-remembers-decisions") => decision[Plan[t].id] = "nothing"
            ELSE Obeys("anchor-intent-first") => Anchor(t) \in Claimed(t)
-        /\ Change(key, value[key], [stamp |-> stamp, anchor |-> anchor, isCommitted |-> FALSE, others |-> {}])
+        /\ Change(key, value[key], [stamp |-> stamp, anchor |-> AnchorStamp(t), isCommitted |-> FALSE, others |-> {}])
         /\ created' = created \cup {stamp}
         /\ UNCHANGED <<decision, gateway, resolves>>
 
@@ -111,7 +116,7 @@ ReadFirst(t, key) ==
 ReadAgain(t, key) ==
     /\ Anchor(t) \in Claimed(t) /\ key \notin DOMAIN gateway[t].seen /\ IsFree(key)
     /\ Obeys("read-again-after-claims") => Claimed(t) = Written(t) /\ DOMAIN gateway[t].first = FirstReads(t)
-    /\ key \in FirstReads(t) => key \in DOMAIN gateway[t].first /\ gateway[t].first[key] = value[key]
+    /\ Obeys("compare-both-reads") /\ key \in DOMAIN gateway[t].first => gateway[t].first[key] = value[key]
     /\ gateway' = [gateway EXCEPT ![t].seen = @ @@ (key :> value[key])]
     /\ UNCHANGED <<value, intent, decision, created, resolves, snapshot>>
 
@@ -212,10 +217,8 @@ Remember ==
 Spec == Init /\ [][Step /\ Remember]_<<steps, moments>> /\ \A key \in Keys : WF_steps(EndIntent(key) /\ Remember)
 
 (***************************************************************************)
-(* What must hold                                                          *)
+(* The invariants                                                          *)
 (***************************************************************************)
-
-Count(id, writers) == Cardinality({i \in 1..Len(writers) : writers[i] = id})
 
 \* Each key that a client can read has a committed transaction exactly once, and any other one not at all.
 AllOrNothing ==

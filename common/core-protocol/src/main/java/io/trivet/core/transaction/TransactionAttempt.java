@@ -127,7 +127,7 @@ final class TransactionAttempt {
                 });
     }
 
-    /** ETags would miss a key that is created and deleted between the reads (rule read-again-after-claims). */
+    /** ETags would miss a key that is created and deleted between the reads (rule compare-both-reads). */
     private static boolean isChanged(Observed first, Observed second) {
         return first.fencingNumber() != second.fencingNumber();
     }

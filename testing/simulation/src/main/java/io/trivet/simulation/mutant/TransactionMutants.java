@@ -75,7 +75,7 @@ final class TransactionMutants {
                             .replace("Future.join(intents, first)", "first")
                             .insertBefore(".map(second -> {", ".compose(early -> intents.map(early))")),
             Mutant.of(
-                    "read-again-after-claims: the two reads cannot tell absent keys apart",
+                    "compare-both-reads: the two reads cannot tell absent keys apart",
                     Scenario.ALTERNATING_KEYS,
                     in("IntentApplier")
                             .replace(

@@ -14,7 +14,7 @@ public sealed interface StepReply extends OperationOutcome {
     /**
      * The state of a key before the transaction's write.
      *
-     * @param fencingNumber also rises if the key is created and deleted again (rule read-again-after-claims)
+     * @param fencingNumber also rises if the key is created and deleted again (rule compare-both-reads)
      * @param failedCondition the position of the query's first condition that does not hold, or {@link #NO_FAILURE}
      * @param size the size of the value, or 0 if the key is absent
      * @param row present if the key exists and the query accepts a value of this size
