@@ -106,8 +106,7 @@ final class ClusterMapManager {
             return;
         }
         scheduler.schedule(candidacy.jittered(TICK_MILLIS), this::tick);
-        replicatedMap = replicatedMap.filter(current -> !current.leadership().hasEnded()
-                || scheduler.nowMillis() < current.leadership().nextElectionAt());
+        replicatedMap = replicatedMap.filter(current -> !current.leadership().hasEnded());
         if (!candidacy.isActive(discovery, session)) {
             replicatedMap.ifPresent(current -> current.resign("another controller is active"));
         } else if (replicatedMap.isEmpty()) {

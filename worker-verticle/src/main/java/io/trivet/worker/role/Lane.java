@@ -41,10 +41,10 @@ final class Lane {
     /** Its memory outlives a connection, because Java frees such buffers late. Its rows end with their leaders. */
     private final RowArena packedRows;
 
-    /** Bad memory counts like a disk error: the lane reloads, and the worker gives up if that keeps happening. */
+    /** A fault in memory only reloads the lane. It never costs the database, because a bug would hit every replica. */
     private final PromiseCheck promises = new PromiseCheck(
             new HashMap<>(),
-            facts -> reportViolation(StoreException.Kind.DISK_ERROR, facts),
+            facts -> reportViolation(StoreException.Kind.STATEMENT_FAILED, facts),
             facts -> reportViolation(StoreException.Kind.DAMAGED, facts));
 
     private Optional<Connection> connection = Optional.empty();

@@ -107,14 +107,14 @@ final class LaneSelfCheckTest {
     }
 
     @Test
-    void reloadsThatDoNotHelpComeToAnEnd() {
+    void faultsInMemoryNeverCostTheDatabase() {
         prepare(HIGH);
         for (int i = 0; i < 2 * DiskErrors.LIMIT; i++) {
             lane.replicas().ifPresent(replicas -> replicas.storage().commit(LOWER_PROMISE));
             time.advance(DiskErrors.PAUSE_MILLIS);
         }
-        assertEquals(DiskErrors.LIMIT, violations.size());
-        assertEquals(List.of(StoreException.Kind.DAMAGED), fatalErrors);
+        assertEquals(2 * DiskErrors.LIMIT, violations.size());
+        assertEquals(List.of(), fatalErrors);
     }
 
     @Test

@@ -219,8 +219,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
 
     /** Drains the worker first if necessary. */
     public void remove(String worker) {
-        selfChecks.read(logOf(worker));
-        run("remove", worker);
+        selfChecks.readAfter(() -> run("remove", worker), logOf(worker));
         workerSet.remove(worker);
     }
 
@@ -237,8 +236,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
 
     /** Starts the worker with an empty database and waits until it is ready. */
     public void replace(String worker) {
-        selfChecks.read(logOf(worker));
-        run("replace", "-d", worker);
+        selfChecks.readAfter(() -> run("replace", "-d", worker), logOf(worker));
         workerSet.replace(worker);
     }
 

@@ -2,6 +2,7 @@ package io.trivet.system.cluster;
 
 import io.trivet.node.ClusterNode;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +19,16 @@ public final class SelfCheckLog {
         try {
             // A killed node may have written half a character.
             add(Files.exists(log) ? Files.readString(log, StandardCharsets.ISO_8859_1) : "");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Opens the log first, because the command deletes it. */
+    void readAfter(Runnable command, Path log) {
+        try (InputStream opened = Files.newInputStream(log)) {
+            command.run();
+            add(new String(opened.readAllBytes(), StandardCharsets.ISO_8859_1));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

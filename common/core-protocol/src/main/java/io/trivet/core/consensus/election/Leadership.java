@@ -19,8 +19,6 @@ import io.vertx.core.Promise;
  * <p>A leadership can span several ballots ({@link BallotRenewal}), but it never restarts once it has ended.
  */
 public final class Leadership {
-    /** Gives another replica its turn, and keeps a lasting bug from causing elections in a tight loop. */
-    private static final long PAUSE_AFTER_VIOLATION_MILLIS = 10_000;
 
     private final ReplicaEnvironment env;
     private final int partition;
@@ -36,7 +34,6 @@ public final class Leadership {
     private boolean distrustsOwnRows;
     private boolean resolvesDoubts;
     private long expiredUpTo;
-    private long nextElectionAt = Long.MIN_VALUE;
     private int leaderHint = Rejected.NO_HINT;
 
     /** Learns of these changes after they have happened. */
@@ -183,13 +180,7 @@ public final class Leadership {
     /** Resigns, which drops the leader's memory. The next leader loads the keys from the replicas again. */
     public void onViolation(String facts) {
         env.listener().onViolation("the leader of partition " + partition + " under " + ballot() + " " + facts);
-        nextElectionAt = nowMillis() + PAUSE_AFTER_VIOLATION_MILLIS;
         resign("a self-check has failed");
-    }
-
-    /** Returns the earliest time at which this node may try to lead the partition again. */
-    public long nextElectionAt() {
-        return nextElectionAt;
     }
 
     /**

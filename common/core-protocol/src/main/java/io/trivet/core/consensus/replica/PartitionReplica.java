@@ -33,7 +33,6 @@ final class PartitionReplica {
     private int probedLeader;
     private int preferredLeader;
     private int successor = Rejected.NO_HINT;
-    private long nextElectionAt = Long.MIN_VALUE;
     private boolean closed;
 
     PartitionReplica(
@@ -191,7 +190,6 @@ final class PartitionReplica {
             // Commits keep their order, so this mark precedes every later promise (rule compare-all-after-damage).
             storage.commit(acceptor.markDamaged());
         }
-        nextElectionAt = ended.leadership().nextElectionAt();
         leader = leader.filter(present -> present != ended);
     }
 
@@ -203,8 +201,7 @@ final class PartitionReplica {
     }
 
     boolean mayLead() {
-        boolean mustWait = env.scheduler().nowMillis() < nextElectionAt;
-        return !closed && !mustWait && isReplica() && acceptor.conflictingKey().isEmpty() && !isSpared();
+        return !closed && isReplica() && acceptor.conflictingKey().isEmpty() && !isSpared();
     }
 
     private boolean isSpared() {

@@ -89,18 +89,13 @@ class LeaderSelfCheckTest {
     }
 
     @Test
-    void theReplicaVotesAtOnceButLeadsOnlyAfterAPause() {
+    void theReplicaVotesAndLeadsAgainAfterItsReload() {
         answerEarly(PUT, firstWrite);
         assertEquals(1, SelfCheckFailures.take().size());
         cluster.replicas.get(3).close("the next leader needs worker 1");
         cluster.replicas.get(OTHER).tryToLead(P);
         assertTrue(cluster.replicas.get(OTHER).activeLeader(P).isPresent());
 
-        cluster.scheduler.advance(9_000);
-        cluster.replica().tryToLead(P);
-        assertEquals(Map.of(), cluster.replica().leaderBallots());
-
-        cluster.scheduler.advance(1_000);
         cluster.replica().tryToLead(P);
         assertInstanceOf(Found.class, execute("k", 3, new Action.Get()));
     }
