@@ -17,7 +17,7 @@ public record LoadPace(
         long backupPauseMillis,
         int longTimeoutMillis,
         int shortTimeoutMillis) {
-    /** The short form's clients already saturate two cores. More would only slow down the restarts and the snapshots. */
+    /** The short form's clients already saturate two cores. More would only slow down restarts and snapshots. */
     static final LoadPace FULL = new LoadPace(TestRun.SHORT ? 4 : 10, 0, 0, 1_000, 2_000, 600);
 
     /** Lets two cores serve two sites. Short timeouts would overload them, because each costs a TLS handshake. */
