@@ -117,6 +117,7 @@ final class LeaderMutants {
                     in("TombstonePurge").remove("hasIdFromTheFuture(metadata) ||")),
             Mutant.of(
                     "future-id-postpones-purge: wrong clocks stop the purges",
+                    Scenario.FUTURE_WATERMARK,
                     in("TombstonePurge").remove("!isWatermarkAhead &&")),
             Mutant.of(
                     "purge-only-if-everywhere: a purge needs only a quorum",

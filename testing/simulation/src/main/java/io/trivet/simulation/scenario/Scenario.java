@@ -62,6 +62,7 @@ public enum Scenario {
     FORGOTTEN_PROMISE(ReplicaChangeScenarios::forgottenPromise),
     INTENT_WITH_FUTURE_ID(Scenario::intentWithFutureId),
     PURGED_FUTURE_ID(Scenario::purgedFutureId),
+    FUTURE_WATERMARK(WriteScenarios::purgeUnderFutureWatermark),
     LATE_OWN_ROW(ListScenarios::lateOwnRow),
     EARLY_OWN_ROW(ListScenarios::earlyOwnRow),
     RENEWAL_DURING_MARK(ListScenarios::renewalDuringMark),

@@ -3,6 +3,7 @@ package io.trivet.simulation.scenario;
 import static io.trivet.simulation.scenario.ScriptedCluster.A;
 import static io.trivet.simulation.scenario.ScriptedCluster.B;
 
+import io.trivet.core.consensus.protocol.ConsensusSettings.Maintenance;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
@@ -10,9 +11,13 @@ import io.trivet.core.data.Author;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.RowStamp;
 import io.trivet.fixture.SimWallClock;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.Optional;
 
 /** The {@link Scenario}s in which a write must get the right reply. */
@@ -53,5 +58,24 @@ final class WriteScenarios {
         cluster.worker(A).replica().execute(request);
         cluster.run(50);
         return DamageScenarios.expectRead(cluster, A, "new");
+    }
+
+    /** Wrong clocks have left the watermark a day ahead. All later tombstones have such ids, and must still go. */
+    static Optional<String> purgeUnderFutureWatermark() {
+        ScriptedCluster cluster = new ScriptedCluster(Maintenance.withoutCooldown(5_000));
+        cluster.lead(A);
+        long dayAhead = SimWallClock.START + Duration.ofDays(1).toMillis();
+        PartitionMetadata ahead =
+                new PartitionMetadata(OperationId.of(dayAhead, 0, 0), 0, RowStamp.NONE, 0, Bytes.EMPTY, Bytes.EMPTY, 0);
+        cluster.worker(A).leader().cache().updateMetadata(before -> ahead);
+        cluster.run(50);
+        cluster.worker(A).putWithIdAt(dayAhead + 1, "k");
+        cluster.worker(A).deleteWithIdAt(dayAhead + 2, "k");
+        cluster.run(50);
+        if (cluster.worker(A).storedRow("k").filter(Row::isTombstone).isEmpty()) {
+            throw new IllegalStateException("the script has not deleted its key");
+        }
+        cluster.run(3 * cluster.settings().times().retention().purgeGraceMillis());
+        return cluster.worker(A).storedRow("k").map(tombstone -> "a tombstone was never purged");
     }
 }
