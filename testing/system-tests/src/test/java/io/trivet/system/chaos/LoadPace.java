@@ -1,7 +1,5 @@
 package io.trivet.system.chaos;
 
-import io.trivet.fixture.TestRun;
-
 /**
  * How hard a {@link CheckedLoad} presses its cluster.
  *
@@ -17,8 +15,7 @@ public record LoadPace(
         long backupPauseMillis,
         int longTimeoutMillis,
         int shortTimeoutMillis) {
-    /** The short form's clients already saturate two cores. More would only slow down restarts and snapshots. */
-    static final LoadPace FULL = new LoadPace(TestRun.SHORT ? 4 : 10, 0, 0, 1_000, 2_000, 600);
+    static final LoadPace FULL = new LoadPace(10, 0, 0, 1_000, 2_000, 600);
 
     /** Lets two cores serve two sites. Short timeouts would overload them, because each costs a TLS handshake. */
     public static final LoadPace GENTLE = new LoadPace(3, 400, 1_200, 5_000, 6_000, 3_000);
