@@ -23,7 +23,6 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.watch.WatchFeed;
-import io.trivet.membership.AddressLookup;
 import io.trivet.membership.VirtualLoop;
 import io.trivet.scheduler.NodeLoop;
 import io.trivet.settings.Configuration;
@@ -74,7 +73,7 @@ final class LaneSelfCheckTest {
                 new WorkerState.CommitCounter(new DatabaseLineage(new UUID(0, 1), 1, 1, 0), List.of(0L));
         lane = new Lane(
                 new LaneEnvironment(0, 1, 1, loop, new Machine(), commits, settings.tuning(), events),
-                new LaneReplicaClient(new NoOtherNodes(), List::of, LimitRegistry.unread(), loop));
+                new LaneReplicaClient(new FakeDirectory(Map.of()), List::of, LimitRegistry.unread(), loop));
         lane.serve(1);
     }
 
@@ -142,28 +141,6 @@ final class LaneSelfCheckTest {
         reconnect();
         assertEquals(new ReplicaResponse.Promised(Ballot.NONE), prepare(LOW).result());
         assertEquals(List.of(), violations);
-    }
-
-    private static final class NoOtherNodes implements AddressLookup {
-        @Override
-        public Optional<String> laneAddress(int worker, int partition) {
-            return Optional.empty();
-        }
-
-        @Override
-        public List<String> laneAddresses(int worker) {
-            return List.of();
-        }
-
-        @Override
-        public Optional<String> mainAddress(UUID identity) {
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<String> newestMapAddress() {
-            return Optional.empty();
-        }
     }
 
     private final class Machine implements WorkerMachine {

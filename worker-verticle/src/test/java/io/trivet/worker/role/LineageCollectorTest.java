@@ -10,7 +10,6 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
 import io.trivet.core.topology.WorkerSet;
-import io.trivet.membership.AddressLookup;
 import io.trivet.membership.InMemoryNetwork;
 import io.trivet.membership.InMemoryNode;
 import io.trivet.membership.MembershipSamples;
@@ -20,7 +19,6 @@ import io.trivet.transport.rpc.RpcEndpoint;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -64,7 +62,7 @@ final class LineageCollectorTest {
                         () -> announced,
                         endpoint,
                         here.scheduler(),
-                        new FakeDirectory(),
+                        new FakeDirectory(addresses),
                         () -> newest,
                         identity -> declaredLost.contains(identity),
                         LineageCollector.MAP_WAIT_MILLIS)
@@ -234,27 +232,5 @@ final class LineageCollectorTest {
     void asksReachableWorkersEvenIfDeclaredLost() {
         declaredLost = Set.of(MembershipSamples.identity(1), MembershipSamples.identity(2));
         assertRejected(MembershipSamples.lineage(0, 6, 90), "with a copy of its database");
-    }
-
-    private final class FakeDirectory implements AddressLookup {
-        @Override
-        public Optional<String> laneAddress(int worker, int partition) {
-            return Optional.empty();
-        }
-
-        @Override
-        public List<String> laneAddresses(int worker) {
-            return List.of();
-        }
-
-        @Override
-        public Optional<String> mainAddress(UUID identity) {
-            return Optional.ofNullable(addresses.get(identity));
-        }
-
-        @Override
-        public Optional<String> newestMapAddress() {
-            return Optional.empty();
-        }
     }
 }
