@@ -158,9 +158,8 @@ class UndoIT {
         for (boolean pause : TestRun.SHORT ? List.of(false) : List.of(false, true)) {
             trivet("delete --prefix many/").exits(0);
             Instant start = Instant.now();
-            ShellRun undo = trivet("undo --prefix many/ --to " + time);
+            ShellRun undo = trivet("undo --prefix many/ --to " + time).awaitMessage(" of " + MANY_KEYS);
             if (pause) {
-                undo.awaitMessage(" of " + MANY_KEYS);
                 cluster.pause(List.of("w2"));
             }
             undo.exits(0).says("Changed keys: " + MANY_KEYS);
