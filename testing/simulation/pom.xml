@@ -17,6 +17,8 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <tests.quickForks>2</tests.quickForks>
+    <!-- Mutants make self-checks fail on purpose. The simulation's invariants judge those failures. -->
+    <tests.logback>/nonexistent</tests.logback>
   </properties>
 
   <dependencies>

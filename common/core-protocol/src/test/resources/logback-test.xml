@@ -12,4 +12,5 @@
   <root level="${trivet.test.log:-WARN}">
     <appender-ref ref="console"/>
   </root>
+  <include optional="true" file="${LOGBACK_INCLUDE:-/nonexistent}"/>
 </configuration>

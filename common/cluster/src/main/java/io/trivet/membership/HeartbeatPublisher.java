@@ -7,23 +7,27 @@ import io.trivet.transport.message.HeartbeatCodec;
 import io.trivet.transport.rpc.ClusterTransport;
 import io.vertx.core.buffer.Buffer;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Publishes this node's heartbeat twice a second, and also sends it directly to every live node.
+ * Publishes this node's heartbeat twice a second.
  *
- * <p>Publishing alone is not enough, because only a message to one node can take a relay.
+ * <p>A node behind a relay gets its own copy, because only a message to one node can take a relay.
  */
 final class HeartbeatPublisher {
     private static final long INTERVAL_MILLIS = 500;
 
     private final ClusterTransport transport;
+    private final Predicate<String> isRelayed;
     private final NodeList nodeList;
     private final Scheduler scheduler;
     private Optional<Supplier<Heartbeat>> source = Optional.empty();
 
-    HeartbeatPublisher(ClusterTransport transport, NodeList nodeList, Scheduler scheduler) {
+    HeartbeatPublisher(
+            ClusterTransport transport, Predicate<String> isRelayed, NodeList nodeList, Scheduler scheduler) {
         this.transport = transport;
+        this.isRelayed = isRelayed;
         this.nodeList = nodeList;
         this.scheduler = scheduler;
     }
@@ -43,10 +47,9 @@ final class HeartbeatPublisher {
     private void publish(Heartbeat heartbeat) {
         Buffer body = HeartbeatCodec.encode(heartbeat);
         transport.publish(EventBusAddresses.HEARTBEATS, body);
-        for (NodeInfo node : nodeList.liveNodes()) {
-            if (!node.session().equals(heartbeat.node().session())) {
-                transport.send(node.address(EventBusAddresses.HEARTBEAT_ENDPOINT), body);
-            }
-        }
+        nodeList.liveNodes().stream()
+                .map(node -> node.address(EventBusAddresses.HEARTBEAT_ENDPOINT))
+                .filter(isRelayed)
+                .forEach(address -> transport.send(address, body));
     }
 }

@@ -4,7 +4,9 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.transport.message.Heartbeat;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -18,8 +20,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds workers that answer, but much more slowly than the others, for example because they lose packets or lack CPU.
  *
- * <p>Each worker pings all others at the same moment, and names in its heartbeat those that were often late. A worker
- * counts as slow only if most other workers name it. So one bad link blames nobody, and neither does a slow cluster.
+ * <p>Each worker pings a few neighbours. One delayed ping raises an alarm, during which each worker pings all others,
+ * and names in its heartbeat those that were often late. A worker counts as slow only if most other workers name it. So
+ * one bad link blames nobody, and neither does a slow cluster. The neighbours alone could not judge, because they may
+ * be slow too, or share a bad link.
  */
 final class SlowWorkerDetector {
     private static final Logger LOG = LoggerFactory.getLogger(SlowWorkerDetector.class);
@@ -28,7 +32,12 @@ final class SlowWorkerDetector {
     private static final List<Long> ROUND_MILLIS = List.of(460L, 540L);
 
     private static final long ALERT_ROUND_MILLIS = 100;
+    private static final int NEIGHBOURS = 6;
+    private static final long ALARM_MILLIS = 10_000;
     private static final long COUNT_MILLIS = 250;
+
+    /** Counting more often makes up for the time that it takes to raise the alarm. */
+    private static final long ALARM_COUNT_MILLIS = 100;
 
     /** A ping is late if it takes this much longer than a multiple of the round's median. TCP resends after 200 ms. */
     private static final long LATE_MILLIS = 150;
@@ -66,9 +75,12 @@ final class SlowWorkerDetector {
     private final NodeList nodeList;
     private final Scheduler scheduler;
     private final Function<NodeInfo, Future<?>> ping;
+    private final Runnable publishAlarm;
     private final Supplier<Optional<Heartbeat>> ownHeartbeat;
     private final Map<String, History> bySession = new HashMap<>();
     private int rounds;
+    private long alarmUntil = Long.MIN_VALUE;
+    private Promise<Void> pause = Promise.promise();
 
     /** The late pings of one worker. Its calm time doubles with each relapse. */
     private static final class History {
@@ -98,25 +110,39 @@ final class SlowWorkerDetector {
             NodeList nodeList,
             Scheduler scheduler,
             Function<NodeInfo, Future<?>> ping,
+            Runnable publishAlarm,
             Supplier<Optional<Heartbeat>> ownHeartbeat) {
         this.nodeList = nodeList;
         this.scheduler = scheduler;
         this.ping = ping;
+        this.publishAlarm = publishAlarm;
         this.ownHeartbeat = ownHeartbeat;
     }
 
     void start() {
-        pingAll(false);
+        pingRound(false);
         countVotes();
     }
 
-    private void pingAll(boolean isRepeat) {
+    /** Starts the next round at once. */
+    void onAlarm() {
+        alarmUntil = scheduler.nowMillis() + ALARM_MILLIS;
+        pause.tryComplete();
+    }
+
+    private boolean isAlarmed() {
+        return scheduler.nowMillis() < alarmUntil;
+    }
+
+    private void pingRound(boolean isRepeat) {
         List<NodeInfo> others = workersToPing();
         List<Future<Long>> delays = others.stream().map(this::measureDelay).toList();
         Future.all(delays).onSuccess(measured -> {
             long worstMillis = record(others, measured.list());
             boolean repeat = worstMillis > (isRepeat ? STOP_MILLIS : SUSPICIOUS_MILLIS);
-            scheduler.schedule(repeat ? REPEAT_MILLIS : nextPauseMillis(others), () -> pingAll(repeat));
+            pause = Promise.promise();
+            pause.future().onSuccess(ended -> pingRound(repeat));
+            scheduler.schedule(repeat ? REPEAT_MILLIS : nextPauseMillis(others), pause::tryComplete);
         });
     }
 
@@ -131,16 +157,34 @@ final class SlowWorkerDetector {
         return ownHeartbeat.get().stream()
                 .filter(own -> own.node().number().isPresent())
                 .flatMap(own -> workers().stream()
-                        .filter(node -> !node.session().equals(own.node().session())))
+                        .filter(node -> !node.session().equals(own.node().session()))
+                        .sorted(inRingAfter(own.node().session())))
                 .filter(node -> !nodeList.isSilent(node))
+                .limit(isAlarmed() ? Long.MAX_VALUE : NEIGHBOURS)
                 .toList();
+    }
+
+    /** In a ring, every worker is the neighbour of equally many others. */
+    private static Comparator<NodeInfo> inRingAfter(String session) {
+        return Comparator.comparing((NodeInfo node) -> node.session().compareTo(session) < 0)
+                .thenComparing(NodeInfo::session);
     }
 
     private Future<Long> measureDelay(NodeInfo node) {
         long distanceMillis = nodeList.roundTrips().millisTo(numberOf(node));
         long dueAt = scheduler.nowMillis() + distanceMillis;
-        return Future.any(ping.apply(node), scheduler.delay(distanceMillis + MAX_WAIT_MILLIS))
+        Future<?> answer = ping.apply(node);
+        scheduler.schedule(distanceMillis + STOP_MILLIS, () -> raiseAlarmUnless(answer.succeeded()));
+        return Future.any(answer, scheduler.delay(distanceMillis + MAX_WAIT_MILLIS))
                 .map(ended -> Math.max(0, scheduler.nowMillis() - dueAt));
+    }
+
+    /** An alarm goes to every node, so it is renewed only after half of its time. */
+    private void raiseAlarmUnless(boolean isAnswered) {
+        if (!isAnswered && scheduler.nowMillis() + ALARM_MILLIS / 2 > alarmUntil) {
+            onAlarm();
+            publishAlarm.run();
+        }
     }
 
     /** Returns by how much the slowest ping has exceeded the multiple of the median. */
@@ -166,7 +210,7 @@ final class SlowWorkerDetector {
     }
 
     private void countVotes() {
-        scheduler.schedule(COUNT_MILLIS, this::countVotes);
+        scheduler.schedule(isAlarmed() ? ALARM_COUNT_MILLIS : COUNT_MILLIS, this::countVotes);
         List<NodeInfo> workers = workers();
         WorkerSet foundSlow = WorkerSet.empty();
         WorkerSet slow = WorkerSet.empty();

@@ -7,24 +7,27 @@ import io.trivet.transport.message.Heartbeat;
 import io.trivet.transport.message.HeartbeatCodec;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Tests the heartbeats of a controller. Only direct messages reach the two workers in this setup. */
+/** Tests the heartbeats of a controller. Published messages do not reach the two workers in this setup. */
 final class HeartbeatPublisherTest {
     private final InMemoryNetwork network = new InMemoryNetwork();
     private final InMemoryNode localNode = network.addNode("c1", 5_000);
     private final InMemoryNode one = network.addNode("w1", 0);
     private final InMemoryNode two = network.addNode("w2", 0);
     private final List<String> reached = new ArrayList<>();
+    private final Set<String> relayed = new HashSet<>(Set.of(one.address(EventBusAddresses.HEARTBEAT_ENDPOINT)));
     private final Heartbeat own = MembershipSamples.controller(localNode, "c1", 0);
 
     HeartbeatPublisherTest() {
         network.open(one.address(EventBusAddresses.HEARTBEAT_ENDPOINT), body -> reached.add("w1 " + name(body)));
         network.open(two.address(EventBusAddresses.HEARTBEAT_ENDPOINT), body -> reached.add("w2 " + name(body)));
-        network.open(localNode.address(EventBusAddresses.HEARTBEAT_ENDPOINT), body -> reached.add("c1 " + name(body)));
-        new HeartbeatPublisher(localNode, localNode.nodeList(), localNode.scheduler()).start(() -> own);
+        new HeartbeatPublisher(localNode, relayed::contains, localNode.nodeList(), localNode.scheduler())
+                .start(() -> own);
     }
 
     private static String name(Buffer body) {
@@ -36,12 +39,12 @@ final class HeartbeatPublisherTest {
     }
 
     @Test
-    void sendsDirectlyToEveryLiveNode() {
+    void sendsACopyOnlyToNodesBehindARelay() {
         receiveHeartbeat(one, 1);
-        localNode.nodeList().onHeartbeat(own);
-        network.advance(600);
-        assertEquals(List.of("w1 c1"), reached, "neither unknown nodes nor the sender get a heartbeat");
         receiveHeartbeat(two, 2);
+        network.advance(600);
+        assertEquals(List.of("w1 c1"), reached);
+        relayed.add(two.address(EventBusAddresses.HEARTBEAT_ENDPOINT));
         network.advance(500);
         assertEquals(List.of("w1 c1", "w1 c1", "w2 c1"), reached);
     }
@@ -60,7 +63,7 @@ final class HeartbeatPublisherTest {
 
     @Test
     void publishesAnExtraHeartbeatOnlyAfterItsStart() {
-        HeartbeatPublisher publisher = new HeartbeatPublisher(one, one.nodeList(), one.scheduler());
+        HeartbeatPublisher publisher = new HeartbeatPublisher(one, relayed::contains, one.nodeList(), one.scheduler());
         publisher.publishNow();
         assertEquals(0, one.published().size());
         publisher.start(() -> own);

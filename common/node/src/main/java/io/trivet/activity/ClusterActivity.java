@@ -87,7 +87,6 @@ public final class ClusterActivity {
                 .forEach((step, counts) -> steps.merge(step, counts, ActivityCounts::addAll));
         JsonObject json = own.requestsToJson(seconds).put("name", name);
         snapshot.readMap(ByteReader::readString, ByteReader::readVarint).forEach(json::put);
-
         snapshot.readMap(ByteReader::readString, ByteReader::readVarint)
                 .forEach((user, watches) -> watchesByUser.merge(user, watches, Long::sum));
         snapshot.readMap(ByteReader::readString, ByteReader::readString)

@@ -40,6 +40,7 @@ public final class InventorySource {
             "LEADER_ZONES",
             "OIDC_ISSUER",
             "OIDC_AUDIENCE",
+            "OIDC_OTHER_PROVIDERS",
             ALLOW_DATA_LOSS);
 
     private final Metrics metrics;

@@ -50,7 +50,8 @@ record ReplicaChecks(Examination found) {
         }
         return CheckResult.of(
                 "partitions",
-                "All %d partitions have %d replicas.".formatted(map.partitions().size(), map.replicationFactor()),
+                "All " + map.partitions().size() + " partitions have " + count(map.replicationFactor(), "replica")
+                        + ".",
                 findings);
     }
 

@@ -3,6 +3,7 @@ package io.trivet.node;
 import io.trivet.core.backup.BackupRequest;
 import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.backup.BackupTransport;
+import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.link.LinkRequest;
 import io.trivet.core.link.LinkRequestClient;
@@ -77,7 +78,12 @@ public record RpcLeaderClient(RpcEndpoint endpoint, ClusterInfo cluster, Address
     }
 
     private Optional<String> laneOf(int worker, LaneQuery query) {
-        return directory.laneAddress(worker, query.partitions().get(0));
+        return directory.laneAddress(worker, query.anyPartition());
+    }
+
+    @Override
+    public WorkerHealth health() {
+        return directory.health();
     }
 
     @Override

@@ -72,7 +72,8 @@ public record RpcStorageClient(RpcEndpoint endpoint, Scheduler scheduler, Cluste
         List<Future<Void>> pages = new ArrayList<>();
         for (String address : directory.laneAddresses(worker)) {
             pages.add(send(Optional.of(address), stored, timeoutMillis)
-                    .onSuccess(response -> merger.add(response.page()))
+                    .onSuccess(response ->
+                            merger.add(response.page().items(), response.page().end()))
                     .mapEmpty());
         }
         return pages.isEmpty()

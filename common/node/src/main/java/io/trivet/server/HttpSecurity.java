@@ -4,7 +4,7 @@ import io.trivet.audit.AuditLog;
 import io.trivet.auth.AuthSettings;
 import io.trivet.auth.Authenticator;
 import io.trivet.auth.NodeAuthentication;
-import io.trivet.auth.OidcSettings;
+import io.trivet.auth.OidcProvider;
 import io.trivet.auth.TokenVerifier;
 import io.trivet.core.Scheduler;
 import io.trivet.core.limit.LimitRegistry;
@@ -16,7 +16,6 @@ import io.trivet.tls.ReloadingTls;
 import io.trivet.tls.TlsFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -35,7 +34,9 @@ final class HttpSecurity {
         this.vertx = vertx;
         this.metrics = metrics;
         this.auth = settings.api().access().auth();
-        this.oidc = auth.oidc().map(provider -> new OidcVerifier(vertx, scheduler, provider, limits));
+        this.oidc = Optional.of(auth.oidc().providers())
+                .filter(providers -> !providers.isEmpty())
+                .map(providers -> new OidcVerifier(vertx, scheduler, providers, limits));
         this.authentication = new NodeAuthentication(vertx, auth, oidc.map(TokenVerifier.class::cast));
         this.auditor = settings.audit()
                 .map(audit -> new HttpAuditor(new AuditLog(audit, settings.name(), System::currentTimeMillis, limits)));
@@ -46,8 +47,8 @@ final class HttpSecurity {
         authentication.registerMetrics(metrics);
         metrics.gauge(
                 "oidc.provider.down",
-                "1 while this node cannot load the keys of OIDC_ISSUER, otherwise 0",
-                () -> oidc.map(OidcVerifier::isProviderUp).orElse(true) ? 0 : 1);
+                "1 while this node cannot load the keys of an OpenID Connect provider, otherwise 0",
+                () -> oidc.map(OidcVerifier::areProvidersUp).orElse(true) ? 0 : 1);
         for (AuditLog.Loss reason : AuditLog.Loss.values()) {
             metrics.functionCounter(
                     "audit.lost",
@@ -75,7 +76,7 @@ final class HttpSecurity {
         return authentication
                 .start(httpHost, https)
                 .compose(loaded -> vertx.<Void>executeBlocking(() -> {
-                    auth.oidc().flatMap(OidcSettings::authorities).ifPresent(this::watchAuthorities);
+                    auth.oidc().providers().forEach(this::watchAuthorities);
                     return null;
                 }));
     }
@@ -93,10 +94,13 @@ final class HttpSecurity {
     }
 
     /** Otherwise a wrong or expired file would look like an outage of the provider. */
-    private void watchAuthorities(Path file) {
-        ReloadingTls.load(new TlsFiles("OIDC_CA", Optional.of(file), Optional.empty(), Optional.empty()))
-                .watch(vertx)
-                .registerMetrics(metrics);
+    private void watchAuthorities(OidcProvider provider) {
+        if (provider.authorities().isPresent()) {
+            String setting = provider.prefix() + "OIDC_CA";
+            ReloadingTls.load(new TlsFiles(setting, provider.authorities(), Optional.empty(), Optional.empty()))
+                    .watch(vertx)
+                    .registerMetrics(metrics);
+        }
     }
 
     /** Call this after the HTTP server has stopped. Completes when the audit log is written. */

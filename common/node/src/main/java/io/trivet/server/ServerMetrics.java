@@ -3,6 +3,7 @@ package io.trivet.server;
 import io.trivet.core.limit.Limit;
 import io.trivet.core.limit.LimitName;
 import io.trivet.core.limit.LimitRegistry;
+import io.trivet.core.quota.QuotaAllowance;
 import io.trivet.core.quota.QuotaStatus;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionHealth;
@@ -46,6 +47,8 @@ public final class ServerMetrics {
 
     /** Several partitions or event loops can each have a limit of the same name. The gauges show the fullest one. */
     static void registerLimits(Metrics metrics, LimitRegistry limits) {
+        // An allowance exists only while its quota is full. This empty one shows the size at all other times.
+        limits.open(LimitName.QUOTA_ALLOWANCE, QuotaAllowance.MAX_BYTES);
         for (LimitName name : LimitName.values()) {
             String[] label = {"limit", name.label()};
             Supplier<Optional<Limit>> fullest = () ->

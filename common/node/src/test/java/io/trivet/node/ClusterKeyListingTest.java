@@ -9,6 +9,8 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationRequest;
 import io.trivet.core.consensus.protocol.OperationResponse;
+import io.trivet.core.consensus.protocol.WorkerHealth;
+import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
@@ -27,6 +29,7 @@ import io.trivet.core.routing.WorkerClient;
 import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -108,7 +111,7 @@ final class ClusterKeyListingTest {
         fixture.leadAll();
         fixture.network.advance(200);
         assertEquals(List.of("late"), keys(page));
-        assertEquals(1, fixture.lanes.get(0).requests.size());
+        assertEquals(1, fixture.lanes.get(0).requestsAsLeader());
     }
 
     @Test
@@ -144,7 +147,7 @@ final class ClusterKeyListingTest {
         fixture.network.advance(400);
 
         assertEquals(List.of("taken over"), keys(page));
-        assertEquals(1, fixture.lanes.get(2).requests.size());
+        assertEquals(1, fixture.lanes.get(2).requestsAsLeader());
     }
 
     @Test
@@ -191,7 +194,13 @@ final class ClusterKeyListingTest {
                     .filter(query.span()::contains)
                     .map(ListedKey::folder)
                     .toList();
-            return Future.succeededFuture(new LanePage(items, false, List.of()));
+            List<Ballot> ballots = Collections.nCopies(query.partitions().size(), StubLane.BALLOT);
+            return Future.succeededFuture(StubLane.answer(query, ballots, items));
+        }
+
+        @Override
+        public WorkerHealth health() {
+            return WorkerHealth.ALL_HEALTHY;
         }
 
         @Override

@@ -1,9 +1,12 @@
 package io.trivet.node;
 
+import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
+import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.listing.LanePage;
+import io.trivet.core.listing.LaneQuery;
 import io.trivet.membership.MembershipSamples;
 import io.trivet.transport.message.RpcRequest;
 import io.trivet.transport.message.RpcResponse;
@@ -13,6 +16,7 @@ import io.trivet.transport.rpc.RpcHandler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +26,8 @@ import java.util.TreeMap;
 
 /** Answers listing and storage requests from a map of rows, and records all requests. */
 final class StubLane implements RpcHandler {
+    static final Ballot BALLOT = Ballot.of(0, 1, 0);
+
     final List<RpcRequest<?>> requests = new ArrayList<>();
     final Set<Integer> verified = new HashSet<>();
     final Map<Bytes, Row> stored = new TreeMap<>();
@@ -38,17 +44,35 @@ final class StubLane implements RpcHandler {
             return Promise.<RpcResponse>promise().future();
         }
         if (request instanceof RpcRequest.ListKeys listing) {
-            List<Integer> notHere = listing.query().partitions().stream()
-                    .filter(partition -> !verified.contains(partition))
-                    .toList();
-            boolean some = notHere.size() < listing.query().partitions().size();
-            return Future.succeededFuture(new KeyPage(new LanePage(some ? items() : List.of(), false, notHere)));
+            return Future.succeededFuture(new KeyPage(list(listing.query())));
         } else if (request instanceof RpcRequest.ListStoredKeys) {
-            return Future.succeededFuture(new KeyPage(new LanePage(items(), false, List.of())));
+            return Future.succeededFuture(new RpcResponse.StoredPage(new ListPage(items(), false)));
         } else if (request instanceof RpcRequest.GetStoredRow one) {
             return Future.succeededFuture(new RpcResponse.StoredRow(Optional.ofNullable(stored.get(one.key()))));
         }
         return Future.failedFuture("unexpected request");
+    }
+
+    long requestsAsLeader() {
+        return requests.stream()
+                .filter(request -> request instanceof RpcRequest.ListKeys list
+                        && !list.query().partitions().isEmpty())
+                .count();
+    }
+
+    /** Lists all keys as if they were cached, so they need no copies. */
+    private LanePage list(LaneQuery query) {
+        List<Ballot> ballots = query.partitions().stream()
+                .map(partition -> verified.contains(partition) ? BALLOT : Ballot.NONE)
+                .toList();
+        return answer(query, ballots, ballots.contains(BALLOT) ? items() : List.of());
+    }
+
+    static LanePage answer(LaneQuery query, List<Ballot> ballots, List<ListedKey> items) {
+        return new LanePage(
+                new LanePage.Led(ballots, items, List.of(), true, 0),
+                new LanePage.Witnessed(Collections.nCopies(query.witnessed().size(), BALLOT), Optional.empty()),
+                Optional.empty());
     }
 
     private List<ListedKey> items() {

@@ -1,5 +1,6 @@
 package io.trivet.simulation;
 
+import io.trivet.fixture.TestRun;
 import io.trivet.simulation.mutant.Mutant;
 import io.trivet.simulation.mutant.Mutants;
 import java.io.IOException;
@@ -12,7 +13,7 @@ import java.util.Optional;
 
 /** Remembers the seed that last caught each mutant, because the search for one can take thousands of runs. */
 final class CatchingSeeds {
-    private final Path file = Path.of(System.getProperty("trivet.root"), "testing/simulation/catching-seeds.txt");
+    private final Path file = TestRun.ROOT.resolve("testing/simulation/catching-seeds.txt");
     private final Map<String, Long> seeds = new HashMap<>();
 
     CatchingSeeds() {

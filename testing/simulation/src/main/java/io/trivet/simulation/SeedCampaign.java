@@ -1,6 +1,7 @@
 package io.trivet.simulation;
 
 import io.trivet.simulation.mutant.Simulator;
+import io.trivet.simulation.node.Simulation;
 import io.trivet.simulation.run.RunCounters;
 import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.RunResult;
@@ -42,12 +43,13 @@ final class SeedCampaign {
         out.println("seeds " + range + ", on " + options.threads + " threads");
         LongPredicate wanted = seed -> seed < end && elapsedSeconds() < limitSeconds;
         RunOptions runOptions = options.runOptions();
+        int factor = options.lists ? Simulation.SEEDS_PER_RUN_OF_LISTS : 1;
         startNanos = System.nanoTime();
         new SeedRunner(
                         options.threads,
                         firstSeed,
                         wanted,
-                        seed -> new Simulator.Direct().run(seed, runOptions),
+                        seed -> new Simulator.Direct().run(factor * seed, runOptions),
                         this::add)
                 .run(() -> out.println(progress(end)));
         printSummary();

@@ -64,6 +64,9 @@ final class SimulateOptions {
             description = "Use the real time limits, require complete healing, and select the mutants for that.")
     boolean healing;
 
+    @Option(names = "--lists", description = "Multiply each new seed by 7, which selects the runs with many lists.")
+    boolean lists;
+
     @Option(names = "--quick", description = "Leave out the mutants that may need more than 5,000 seeds.")
     private boolean quick;
 

@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("8124ed18c5c221b7", digest("--seeds", "32"));
+        assertEquals("adc3a8de780e84fe", digest("--seeds", "32"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("ec9aa571043931c5", digest("--seeds", "10", "--watch"));
+        assertEquals("5f247995f04ebd15", digest("--seeds", "10", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("f1045dd302bd00ed", digest("--seeds", "5", "--transactions"));
+        assertEquals("29dc746474e6404d", digest("--seeds", "5", "--transactions"));
     }
 }

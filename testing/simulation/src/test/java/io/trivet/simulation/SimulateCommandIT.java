@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the output and exit codes of testing/simulate. */
 final class SimulateCommandIT {
-    private static final String MUTANT = "an acceptor takes a lower ballot";
+    private static final String MUTANT = "refuse-lower-ballots: an acceptor takes a lower ballot";
 
     private final StringWriter out = new StringWriter();
 
@@ -55,7 +55,7 @@ final class SimulateCommandIT {
     void replaysAViolationWithAFilteredTrace() {
         // This bug shows late in a run, so the log of the nodes' start is only a small part of the trace.
         String mutant = "finish-every-write: a restamp is abandoned halfway";
-        run("--mutant", mutant);
+        run("--mutant", mutant, "--from", "1");
         String seed = lines().get(0).replaceAll("caught after +(\\d+) seeds.*", "$1");
         assertEquals(1, run("--seed", seed, "--mutant", mutant));
         assertTrue(lastLine().startsWith("violation: invariant "), lastLine());
@@ -67,13 +67,13 @@ final class SimulateCommandIT {
 
     @Test
     void checksOneMutant() {
-        assertEquals(0, run("--mutant", MUTANT, "--seeds", "20"));
+        assertEquals(0, run("--mutant", MUTANT, "--from", "1", "--seeds", "20"));
         assertTrue(lines().get(0).matches("caught after +\\d+ seeds: " + MUTANT + " -- .*"), lines()::toString);
     }
 
     @Test
     void aMutantThatIsNotCaughtFails() {
-        assertEquals(1, run("--mutant", "a gateway returns the first decline", "--seeds", "1"));
+        assertEquals(1, run("--mutant", "a gateway returns the first decline", "--from", "1", "--seeds", "1"));
     }
 
     @ParameterizedTest

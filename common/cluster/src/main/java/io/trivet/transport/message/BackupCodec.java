@@ -43,7 +43,7 @@ final class BackupCodec {
             fields(BackupRequest.class, DATA_PARTITION, ID, LONG, LONG, LONG, STEP);
 
     private static final Format<Status> STATUS =
-            oneOf(List.of(Status.DONE, Status.MORE, Status.NOT_NOW, Status.START_AGAIN, Status.IN_DOUBT));
+            oneOf(List.of(Status.DONE, Status.MORE, Status.NOT_NOW, Status.START_AGAIN, Status.IN_DOUBT, Status.FULL));
     private static final Format<Intent> INTENT = Formats.of(IntentCodec::write, IntentCodec::read);
 
     static final Format<BackupResponse> RESPONSE =

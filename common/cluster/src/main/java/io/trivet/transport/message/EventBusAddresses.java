@@ -16,6 +16,7 @@ import java.util.random.RandomGenerator;
  * <tr><td>{@code trivet.greetings}</td><td>published: the port of each node's event bus</td></tr>
  * <tr><td>{@code seeds.CLUSTER_NAME}</td><td>published to the seed nodes: the same greeting</td></tr>
  * <tr><td>{@code trivet.maps}</td><td>published: chosen cluster maps, whole or as diffs</td></tr>
+ * <tr><td>{@code trivet.ping-alarms}</td><td>published: an empty message, because a ping is delayed</td></tr>
  * <tr><td>{@code trivet.NODE.SESSION.ENDPOINT}</td><td>sent: message batches, to one RPC endpoint</td></tr>
  * <tr><td>{@code trivet.NODE.SESSION.heartbeat}</td><td>sent: {@link Heartbeat}s, to one session</td></tr>
  * <tr><td>{@code trivet.NODE.SESSION.relay}</td><td>sent: relay messages, to one session</td></tr>
@@ -28,6 +29,7 @@ public final class EventBusAddresses {
     public static final String HEARTBEATS = "trivet.heartbeats2";
     public static final String MAPS = "trivet.maps";
     public static final String GREETINGS = "trivet.greetings";
+    public static final String PING_ALARMS = "trivet.ping-alarms";
 
     /** Nodes only listen here. A starting node of Trivet 1 would exit if it heard of a later cluster version. */
     public static final String HEARTBEATS_OF_TRIVET_1 = "trivet.heartbeats";

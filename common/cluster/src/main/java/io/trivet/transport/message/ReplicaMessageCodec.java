@@ -55,8 +55,7 @@ public final class ReplicaMessageCodec {
             .add(8, ReplicaRequest.ReadRange.class, PARTITION, BALLOT, BYTES, LIMIT)
             .add(9, ReplicaRequest.Settle.class, PARTITION, BALLOT, LONG)
             .add(10, ReplicaRequest.ReadStamp.class, PARTITION, BALLOT, BYTES)
-            .add(11, ReplicaRequest.CheckRange.class, PARTITION, BALLOT, BYTES, LIMIT)
-            .add(12, ReplicaRequest.ListSpan.class, SOME_BALLOTS, ListCodec.SPAN, LIMIT);
+            .add(11, ReplicaRequest.CheckRange.class, PARTITION, BALLOT, BYTES, LIMIT);
 
     public static final Format<ReplicaResponse> RESPONSE = new FormatTable<ReplicaResponse>("replica response")
             .add(0, ReplicaResponse.Promised.class, BALLOT)
@@ -73,8 +72,7 @@ public final class ReplicaMessageCodec {
             .add(11, ReplicaResponse.RowPage.class, ENTRY.list(), BOOLEAN)
             .add(12, ReplicaResponse.Position.class, LONG)
             .add(13, ReplicaResponse.Stamp.class, STAMP.optional())
-            .add(14, ReplicaResponse.Unreadable.class, BYTES)
-            .add(15, ReplicaResponse.SpanPage.class, ListCodec.WITNESSED_PAGE);
+            .add(14, ReplicaResponse.Unreadable.class, BYTES);
 
     private ReplicaMessageCodec() {}
 }

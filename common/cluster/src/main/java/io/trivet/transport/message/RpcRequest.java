@@ -147,8 +147,14 @@ public sealed interface RpcRequest<R extends RpcResponse> {
     /** Asks the leader to hand a partition to another worker, without leaving any operation's outcome unknown. */
     record TransferLeadership(int partition, int targetWorker) implements RpcRequest<RpcResponse.Ok> {}
 
-    /** Asks for a page of keys, in key order. Only leaders that have verified their stored rows can answer. */
-    record ListKeys(LaneQuery query) implements RpcRequest<RpcResponse.KeyPage> {}
+    /** Asks for a page of keys, in key order, and for the evidence about other leaders. */
+    record ListKeys(LaneQuery query) implements RpcRequest<RpcResponse.KeyPage> {
+        @Override
+        public long heapBytes() {
+            return OVERHEAD_BYTES
+                    + query.disputed().stream().mapToLong(Bytes::length).sum();
+        }
+    }
 
     record Mark(SnapshotMark mark) implements RpcRequest<RpcResponse.Marked> {}
 
@@ -156,7 +162,8 @@ public sealed interface RpcRequest<R extends RpcResponse> {
     record GetStoredRow(int partition, Bytes key) implements RpcRequest<RpcResponse.StoredRow> {}
 
     /** Asks for a page of the keys that a lane stores, in key order. The rows may not be the chosen ones. */
-    record ListStoredKeys(Bytes after, int limit, boolean includeValues) implements RpcRequest<RpcResponse.KeyPage> {}
+    record ListStoredKeys(Bytes after, int limit, boolean includeValues)
+            implements RpcRequest<RpcResponse.StoredPage> {}
 
     /**
      * Asks for changes in the partitions that a lane leads. The lane waits for a change or until the poll times out.

@@ -37,7 +37,6 @@ final class ChunkAssembler {
     /** Returns the batch if this chunk completes it. */
     Optional<byte[]> add(BatchChunk chunk) {
         Id id = new Id(chunk.from(), chunk.batchId(), chunk.totalBytes());
-
         Assembly assembly = unfinished.containsKey(id) ? unfinished.get(id) : start(id);
         assembly.bytes.ifPresent(whole ->
                 System.arraycopy(chunk.bytes(), 0, whole, chunk.index() * BatchChunk.SIZE, chunk.bytes().length));

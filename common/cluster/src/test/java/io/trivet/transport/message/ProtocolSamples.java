@@ -9,11 +9,9 @@ import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaResponse.RowSummary;
-import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
-import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowSamples;
 import io.trivet.core.data.StoredDecision;
@@ -43,7 +41,6 @@ public class ProtocolSamples extends RowSamples {
                 () -> new ReplicaRequest.Settle(partition(), ballot(), number()),
                 () -> new ReplicaRequest.ReadStamp(partition(), ballot(), Bytes.utf8("k")),
                 () -> new ReplicaRequest.ListKeys(partition(), ballot(), selection(), limit()),
-                () -> new ReplicaRequest.ListSpan(List.of(partitionBallot()), span(), limit()),
                 () -> new ReplicaRequest.ProbeLeader(partition(), random.nextBoolean()));
     }
 
@@ -63,7 +60,6 @@ public class ProtocolSamples extends RowSamples {
                 () -> new ReplicaResponse.Stamp(Optional.of(stamp())),
                 () -> new ReplicaResponse.Unreadable(Bytes.utf8("k")),
                 () -> new ReplicaResponse.KeyPage(listOf(4, this::rowSummary), random.nextBoolean()),
-                () -> new ReplicaResponse.SpanPage(new ListPage(listOf(4, this::witnessedKey), random.nextBoolean())),
                 () -> new ReplicaResponse.Leading(ballot()),
                 ReplicaResponse.NotLeading::new);
     }
@@ -84,10 +80,6 @@ public class ProtocolSamples extends RowSamples {
                         bytes(),
                         false,
                         random.nextInt(1_000));
-    }
-
-    private ListedKey witnessedKey() {
-        return ListedKey.of(bytes(), row(), false).orElseGet(() -> ListedKey.doubtful(bytes()));
     }
 
     private RowSummary rowSummary() {

@@ -87,7 +87,15 @@ final class RequestFormatTest {
         add(
                 "list-small",
                 new RpcRequest.ListKeys(new LaneQuery(
-                        List.of(5, 200), SPAN.span().withExpiryCutoff(TIME), 100, false, LaneQuery.OWN_MARK, true)));
+                        List.of(5, 200),
+                        SPAN.span().withExpiryCutoff(TIME),
+                        100,
+                        false,
+                        LaneQuery.OWN_MARK,
+                        true,
+                        List.of(6),
+                        true,
+                        List.of(KEY))));
         file.addEach(
                 FORMAT, "mark", SnapshotMark.Step.values(), step -> new RpcRequest.Mark(new SnapshotMark(SPAN, step)));
     }
@@ -142,7 +150,7 @@ final class RequestFormatTest {
         addToReplica("read", new ReplicaRequest.Read(5, BALLOT, List.of(KEY, OTHER_KEY)));
         List<ReplicaRequest.PartitionBallot> ballots = List.of(new ReplicaRequest.PartitionBallot(5, BALLOT));
         addToReplica("confirm", new ReplicaRequest.Confirm(ballots));
-        addToReplica("list-span", new ReplicaRequest.ListSpan(ballots, SPAN.span(), 100));
+
         addToReplica("read-stamp", new ReplicaRequest.ReadStamp(5, BALLOT, KEY));
         addToReplica("check-range", new ReplicaRequest.CheckRange(5, BALLOT, KEY, 100));
         addToReplica("purge", new ReplicaRequest.Purge(5, BALLOT, KEY, OLDER_STAMP));

@@ -27,6 +27,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.consensus.protocol.ScrubProgress;
 import io.trivet.core.consensus.protocol.StepReply;
+import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Decision;
 import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.ListedKey;
@@ -114,7 +115,12 @@ final class ResponseFormatTest {
     private void addPages() {
         List<ListedKey> items =
                 List.of(WITH_VALUE.withHistoryBytes(300), WITH_VALUE.withoutValue(), ListedKey.folder(OTHER_KEY));
-        add("key-page", new RpcResponse.KeyPage(new LanePage(items, true, List.of(5))));
+        List<Ballot> ballots = List.of(BALLOT, Ballot.NONE);
+        List<ListedKey> copies = List.of(WITH_VALUE.withoutValue(), ListedKey.doubtful(OTHER_KEY));
+        LanePage.Led led = new LanePage.Led(ballots, items, List.of(KEY), true, TIME);
+        LanePage page = new LanePage(led, new LanePage.Witnessed(ballots, Optional.of(copies)), Optional.of(OTHER_KEY));
+        add("key-page", new RpcResponse.KeyPage(page));
+        add("stored-page", new RpcResponse.StoredPage(new ListPage(items, true)));
         add("marked", new RpcResponse.Marked(new SnapshotMark.Answer(true, 300)));
         add("feed", new RpcResponse.LinkPage(PAGE));
         file.addEach(
@@ -150,8 +156,7 @@ final class ResponseFormatTest {
         addFromReplica("row-page", new ReplicaResponse.RowPage(List.of(new Row.Entry(KEY, FULL_ROW)), true));
         addFromReplica("stamp", new ReplicaResponse.Stamp(Optional.of(STAMP)));
         addFromReplica("unreadable", new ReplicaResponse.Unreadable(KEY));
-        List<ListedKey> witnessed = List.of(WITH_VALUE.withoutValue(), ListedKey.doubtful(OTHER_KEY));
-        addFromReplica("span-page", new ReplicaResponse.SpanPage(new ListPage(witnessed, true)));
+
         addFromReplica("position", new ReplicaResponse.Position(900));
         addFromReplica("leading", new ReplicaResponse.Leading(BALLOT));
         addFromReplica("not-leading", new ReplicaResponse.NotLeading());

@@ -3,6 +3,7 @@ package io.trivet.transport.rpc;
 import io.trivet.core.backup.BackupRequest;
 import io.trivet.core.backup.BackupResponse;
 import io.trivet.core.backup.FencingFloor;
+import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.consensus.protocol.RowDamage;
 import io.trivet.core.consensus.protocol.ScrubProgress;
 import io.trivet.core.data.Bytes;
@@ -96,8 +97,18 @@ public final class MessageBatchSamples extends ProtocolSamples {
                 () -> new RpcResponse.Facts(new NodeFacts(listOf(3, this::link), optional(this::postgres), text())),
                 () -> new RpcResponse.Clock(random.nextLong()),
                 RpcResponse.Ok::new,
-                () -> new RpcResponse.KeyPage(
-                        new LanePage(listOf(4, this::listedKey), random.nextBoolean(), listOf(4, this::partition))),
+                () -> new RpcResponse.KeyPage(new LanePage(
+                        new LanePage.Led(
+                                listOf(4, this::ballot),
+                                listOf(4, this::listedKey),
+                                listOf(4, this::bytes),
+                                random.nextBoolean(),
+                                natural()),
+                        new LanePage.Witnessed(
+                                listOf(4, this::ballot),
+                                Optional.of(listOf(4, this::listedKey)).filter(any -> random.nextBoolean())),
+                        Optional.of(bytes()).filter(any -> random.nextBoolean()))),
+                () -> new RpcResponse.StoredPage(new ListPage(listOf(4, this::listedKey), false)),
                 () -> new RpcResponse.Activity(bytes()),
                 () -> new RpcResponse.QuotaReport(Map.of(
                         bytes(),
@@ -238,7 +249,15 @@ public final class MessageBatchSamples extends ProtocolSamples {
 
     private LaneQuery laneQuery(boolean small) {
         return new LaneQuery(
-                listOf(5, this::partition), span(), natural(), random.nextBoolean(), random.nextInt(2), small);
+                listOf(5, this::partition),
+                span(),
+                natural(),
+                random.nextBoolean(),
+                random.nextInt(2),
+                small,
+                listOf(5, this::partition),
+                random.nextBoolean(),
+                listOf(3, this::bytes));
     }
 
     private ListedKey listedKey() {

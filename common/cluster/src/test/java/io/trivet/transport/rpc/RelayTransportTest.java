@@ -54,8 +54,8 @@ class RelayTransportTest {
         private void sendHeartbeats() {
             time.schedule(500, this::sendHeartbeats);
             nodes.keySet().forEach(node -> send(node + EventBusAddresses.HEARTBEAT_ENDPOINT, Buffer.buffer(prefix)));
-            heartbeatAges()
-                    .keySet()
+            heartbeatAges().keySet().stream()
+                    .filter(relays::isRelayed)
                     .forEach(node -> relays.send(node + EventBusAddresses.HEARTBEAT_ENDPOINT, Buffer.buffer(prefix)));
         }
 

@@ -50,6 +50,7 @@ final class TransportFormatTest {
                 List.of(
                         EventBusAddresses.HEARTBEATS,
                         EventBusAddresses.MAPS,
+                        EventBusAddresses.PING_ALARMS,
                         EventBusAddresses.remote("w1", "s1", EventBusAddresses.MAIN_ENDPOINT),
                         EventBusAddresses.HEARTBEAT_ENDPOINT,
                         EventBusAddresses.RELAY_ENDPOINT,

@@ -132,11 +132,15 @@ public final class BackupDriver {
                         : "The cluster is too busy: its leaders could not pause their writes at the same moment.");
     }
 
+    /** Backups that waited for each other's places in different lanes would all stall, so a refused backup ends. */
     private Future<Status> copyPage(PartitionCopy copy) {
-        return copy.copyPage(prefix).onSuccess(status -> {
+        return copy.copyPage(prefix).compose(status -> {
             if (copy.isResponsive()) {
                 lastPageMillis = scheduler.nowMillis();
             }
+            return status == Status.FULL
+                    ? Future.failedFuture(new FailedException("Too many backups are running. Retry in a minute."))
+                    : Future.succeededFuture(status);
         });
     }
 

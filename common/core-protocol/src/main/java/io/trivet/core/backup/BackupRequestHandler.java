@@ -96,8 +96,10 @@ public final class BackupRequestHandler {
 
     private Status start(BackupRequest request, Leader leader) {
         boolean known = backups.containsKey(request.backup());
-        if (!leader.leadership().isVerified() || !known && !backupCount.tryTake(1)) {
+        if (!leader.leadership().isVerified()) {
             return Status.NOT_NOW;
+        } else if (!known && !backupCount.tryTake(1)) {
+            return Status.FULL;
         }
         if (!known) {
             Backup backup = new Backup();

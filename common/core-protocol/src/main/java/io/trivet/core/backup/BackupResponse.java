@@ -26,7 +26,9 @@ public record BackupResponse(Status status, List<ListedKey> values, List<Bytes> 
         /** The leader does not know all changes since the start, so the partition must be copied again. */
         START_AGAIN,
         /** Like {@link #NOT_NOW}, but a key in doubt is the reason. */
-        IN_DOUBT
+        IN_DOUBT,
+        /** The lane serves as many other backups as it may. */
+        FULL
     }
 
     public static BackupResponse of(Status status) {

@@ -33,6 +33,10 @@ public record KeySpan(
         return reverse ? Comparator.reverseOrder() : Comparator.naturalOrder();
     }
 
+    public boolean hasDelimiter() {
+        return !delimiter.isEmpty();
+    }
+
     /** Returns the inclusive lower bound. It is above the empty key, which is internal. */
     public Bytes from() {
         return Collections.max(List.of(prefix, start, (reverse ? Bytes.EMPTY : after).successor()));

@@ -5,8 +5,6 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -24,8 +22,9 @@ final class CachedFolder {
     private final Bytes prefix;
     private final boolean hasValues;
     private final NavigableMap<Bytes, ListedKey> items = new TreeMap<>();
-    private final Promise<Void> loaded = Promise.promise();
+    private boolean isLoaded;
     private long bytes;
+    private long loadedAt;
 
     CachedFolder(LeaderGroup leaders, Bytes prefix, boolean hasValues) {
         this.leaders = leaders;
@@ -39,8 +38,10 @@ final class CachedFolder {
         return (hasValues || !query.includeValues()) && leaders.serves(query.partitions());
     }
 
-    /** Adds the database's keys, except those written during the query (rule observe-before-loading-folder). */
+    /** Adds the listed keys, except those written during the list (rule observe-before-loading-folder). */
     void load(List<ListedKey> stored) {
+        isLoaded = true;
+        loadedAt = leaders.latestWallClockMillis();
         stored.stream().filter(item -> !items.containsKey(item.key())).forEach(this::put);
     }
 
@@ -48,7 +49,7 @@ final class CachedFolder {
     void update(Bytes key, Optional<Row> chosen) {
         // An intent may commit before the next row of this key is chosen (rule folder-waits-for-intents).
         boolean hasIntent = chosen.flatMap(row -> row.state().intent()).isPresent();
-        if (hasIntent || !loaded.future().isComplete()) {
+        if (hasIntent || !isLoaded) {
             put(ListedKey.doubtful(key));
         } else {
             chosen.flatMap(row -> ListedKey.of(key, row, hasValues))
@@ -81,13 +82,13 @@ final class CachedFolder {
         return new ListPage(found, false);
     }
 
-    /** Succeeds also if the load has failed. The cache has dropped the folder then. */
-    Future<Void> loadEnded() {
-        return loaded.future();
+    boolean isLoaded() {
+        return isLoaded;
     }
 
-    void endLoad() {
-        loaded.complete();
+    /** The folder may lack the values that had expired by this time. */
+    long loadedAt() {
+        return loadedAt;
     }
 
     LeaderGroup leaders() {

@@ -1,10 +1,7 @@
 package io.trivet.core.listing;
 
-import io.trivet.api.impl.KeyHash;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
-import io.trivet.core.data.KeySpan;
-import io.trivet.core.data.ListedKey;
 import io.trivet.core.limit.LimitName;
 import io.trivet.core.listing.SnapshotMark.Answer;
 import io.trivet.core.listing.SnapshotMark.Step;
@@ -13,25 +10,21 @@ import io.trivet.core.routing.UnavailableException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Lists keys across all partitions, or in the one partition of a group. It sends one request to each lane that leads
- * any of them. For partitions without a response, it finds the actual leader and retries until the page is complete.
+ * Lists keys across all partitions, or in the one partition of a group. Each step of a list is a {@link CrossCheck}.
+ * For partitions that fail it, the listing finds the actual leader and retries until the page is complete.
  */
 public final class ClusterKeyListing implements KeyListing {
     private static final long RETRY_DELAY_MILLIS = 25;
     private static final long MAX_ROUTES_AGE_MILLIS = 20;
     private static final int WAIT_PER_PAUSE = 16;
-
-    /** Only a lost message needs a repeat, because the search notices a failed leader. */
-    private static final long FIRST_REPEAT_MILLIS = 1_500;
 
     private static final long MARK_DELAY_MILLIS = 2;
     private static final long MAX_MARK_DELAY_MILLIS = 100;
@@ -43,12 +36,14 @@ public final class ClusterKeyListing implements KeyListing {
     private final Scheduler scheduler;
     private final LeaderSearch search;
     private final LongSupplier random;
+    private final WitnessChoice witnesses;
     private Optional<Routes> recentRoutes = Optional.empty();
 
     public ClusterKeyListing(
             ListingTransport transport, Scheduler scheduler, LeaderSearch search, LongSupplier random) {
         this.random = random;
-        this.transport = transport;
+        this.transport = new PatientTransport(transport, scheduler, search);
+        this.witnesses = new WitnessChoice(this.transport, scheduler);
         this.scheduler = scheduler;
         this.search = search;
     }
@@ -61,20 +56,17 @@ public final class ClusterKeyListing implements KeyListing {
         long deadline = scheduler.nowMillis() + query.timeoutMillis();
         Future<Page> page = query.snapshot()
                 ? new SnapshotAttempt(query, deadline, false).start()
-                : page(query, deadline, LaneQuery.NO_SNAPSHOT);
+                : scan(query, deadline, LaneQuery.NO_SNAPSHOT, () -> routesFor(query));
         return query.small() ? page.otherwise(Page.TOO_LARGE) : page;
     }
 
-    private Future<Page> page(Query query, long deadline, long snapshotId) {
-        // Each lane is asked only for its likely share of the page. That falls short if the keys are spread unevenly.
-        // A folder may have keys in all lanes.
-        boolean inShares = query.span().delimiter().isEmpty();
-        return new PageRequest(query, routesFor(query), deadline, snapshotId, inShares)
-                .start()
-                .compose(merged -> inShares && merged.endsEarly()
-                        ? new PageRequest(query, routesFor(query), deadline, snapshotId, false).start()
-                        : Future.succeededFuture(merged))
-                .map(PageMerger::page);
+    private Future<Page> scan(Query query, long deadline, long snapshotId, Supplier<Routes> routing) {
+        PageScan.Steps steps = (part, inShares) -> {
+            Routes routes = routing.get();
+            int sharedBy = inShares ? routes.lanes.partitions().size() : 1;
+            return new StepRequest(new ListStep(part, sharedBy, snapshotId, deadline)).start(routes);
+        };
+        return new PageScan(query, snapshotId != LaneQuery.NO_SNAPSHOT, scheduler, steps).run();
     }
 
     private Routes routesFor(Query query) {
@@ -95,19 +87,11 @@ public final class ClusterKeyListing implements KeyListing {
     }
 
     private Routes routesTo(List<Integer> partitions) {
-        Map<Lane, List<Integer>> byLane = new LinkedHashMap<>();
-        for (int partition : partitions) {
-            int leader = search.leader(partition);
-            byLane.computeIfAbsent(new Lane(leader, transport.laneOf(leader, partition)), lane -> new ArrayList<>())
-                    .add(partition);
-        }
-        boolean anyUnavailable = partitions.stream().anyMatch(search::isUnavailable);
-        return new Routes(byLane, partitions.size(), anyUnavailable, scheduler.nowMillis());
+        ListRoutes lanes = ListRoutes.to(partitions, search.map().orElseThrow(), search::leader, witnesses);
+        return new Routes(lanes, partitions.stream().anyMatch(search::isUnavailable), scheduler.nowMillis());
     }
 
-    private record Lane(int worker, String name) {}
-
-    private record Routes(Map<Lane, List<Integer>> lanes, int partitions, boolean anyUnavailable, long foundAt) {}
+    private record Routes(ListRoutes lanes, boolean anyUnavailable, long foundAt) {}
 
     /** Marks all lanes until none has changed between two rounds, and then lists the keys as of these marks. */
     private final class SnapshotAttempt {
@@ -115,49 +99,48 @@ public final class ClusterKeyListing implements KeyListing {
         private final long deadline;
         private final long id = random.getAsLong() | 1;
         private final Routes routes;
-        private final PageMerger measured;
         private boolean knownToFit;
+        private boolean isTooLarge;
 
         SnapshotAttempt(Query query, long deadline, boolean knownToFit) {
             this.knownToFit = knownToFit;
             this.query = query;
             this.deadline = deadline;
             this.routes = routesFor(query);
-            this.measured = new PageMerger(query);
         }
 
         Future<Page> start() {
             return query.small() ? runSmall() : Future.future(this::run);
         }
 
-        /** The request for the page is also the second round of marks, and their end. One lane needs no first round. */
+        /**
+         * The request for the page is also the second round of marks, and their end. Only a single partition needs no
+         * first round, because the witnesses may answer before the mark is set (rule small-snapshot-checks-mark).
+         */
         private Future<Page> runSmall() {
-            if (routes.lanes.size() == 1) {
-                return smallPage(LaneQuery.OWN_MARK);
+            if (routes.lanes.partitions().size() == 1) {
+                return listMarked(LaneQuery.OWN_MARK);
             }
-            return markAll(Step.MARK).compose(marked -> smallPage(id)).onFailure(cause -> markAll(Step.END));
+            return markAll(Step.MARK).compose(marked -> listMarked(id)).onFailure(cause -> markAll(Step.END));
         }
 
-        private Future<Page> smallPage(long markId) {
-            return new PageRequest(query, routes, deadline, markId, false)
-                    .start()
-                    .map(PageMerger::page);
+        private Future<Page> listMarked(long markId) {
+            return scan(query, deadline, markId, () -> routes);
         }
 
         private void run(Promise<Page> done) {
-            PageMerger all = new PageMerger(query);
             markAll(Step.MARK)
                     .compose(first -> FutureSequence.repeat(
                             Step.MARK, step -> markAll(step).compose(answers -> nextStep(step, answers))))
-                    .compose(unchanged -> FutureSequence.repeat(query.span(), rest -> addPage(rest, all, true)))
+                    .compose(unchanged -> listMarked(id))
                     .andThen(result -> markAll(Step.END))
-                    .onComplete(listed -> done.complete(all.page()), cause -> retry(done, cause));
+                    .onComplete(done::complete, cause -> retry(done, cause));
         }
 
         /** Each attempt costs a search for leaders, so the pauses grow with the time that has passed. */
         private void retry(Promise<Page> done, Throwable cause) {
             long pauseMillis = RETRY_DELAY_MILLIS + waitedMillis() / WAIT_PER_PAUSE;
-            if (measured.page().more()) {
+            if (isTooLarge) {
                 done.complete(Page.TOO_LARGE);
             } else if (scheduler.nowMillis() + pauseMillis < deadline && !routesFor(query).anyUnavailable) {
                 scheduler.schedule(pauseMillis, () -> new SnapshotAttempt(query, deadline, knownToFit).run(done));
@@ -195,131 +178,80 @@ public final class ClusterKeyListing implements KeyListing {
 
         /** A snapshot that is too large must not hold any writes. An estimate without values tells its size. */
         private Future<Void> requireFit() {
-            return FutureSequence.repeat(query.span(), rest -> addPage(rest, measured, false))
-                    .expecting(listed -> !measured.page().more())
-                    .andThen(result -> knownToFit = result.succeeded());
+            Query estimate = new Query(query.span(), query.limit(), false, query.bytes(), false, query.timeoutMillis());
+            return scan(estimate, deadline, LaneQuery.ESTIMATE, () -> routesFor(query))
+                    .onSuccess(page -> isTooLarge = exceedsLimits(page))
+                    .expecting(page -> !isTooLarge)
+                    .onSuccess(page -> knownToFit = true)
+                    .mapEmpty();
+        }
+
+        private boolean exceedsLimits(Page estimate) {
+            long bytes = estimate.items().stream()
+                    .mapToLong(item -> item.bytes() + (query.values() ? item.size() : 0))
+                    .sum();
+            return estimate.more() || estimate.items().size() > 1 && bytes > query.bytes();
         }
 
         private Future<List<Answer>> markAll(Step step) {
-            long millisLeft = step == Step.END ? FIRST_REPEAT_MILLIS : Math.max(1, deadline - scheduler.nowMillis());
+            long millisLeft = step == Step.END ? Long.MAX_VALUE : Math.max(1, deadline - scheduler.nowMillis());
             List<Future<Answer>> answers = new ArrayList<>();
-            routes.lanes.forEach((lane, partitions) -> {
-                SnapshotMark mark =
-                        new SnapshotMark(new LaneQuery(partitions, query.span(), 0, query.values(), id), step);
-                Future<Answer> sent = transport.mark(lane.worker, mark, Math.min(FIRST_REPEAT_MILLIS, millisLeft));
-                answers.add(
-                        search.whileLeading(lane.worker, partitions, sent).onFailure(cause -> search.find(partitions)));
+            routes.lanes.leaders().forEach((lane, partitions) -> {
+                LaneQuery keys = new LaneQuery(partitions, query.span(), 0, query.values(), id);
+                answers.add(transport.mark(lane.worker(), new SnapshotMark(keys, step), millisLeft));
             });
             return Future.all(answers).map(done -> done.list());
         }
-
-        private Future<Optional<KeySpan>> addPage(KeySpan rest, PageMerger all, boolean marked) {
-            int limit = Math.min(query.limit(), SNAPSHOT_PAGE_KEYS);
-            Query next = new Query(rest, limit, marked && query.values(), query.bytes(), marked, query.timeoutMillis());
-            return page(next, deadline, marked ? id : LaneQuery.ESTIMATE).map(page -> {
-                all.add(new LanePage(page.items(), false, List.of()));
-                List<ListedKey> items = page.items();
-                return page.more() && !all.page().more()
-                        ? Optional.of(
-                                rest.afterEntry(items.get(items.size() - 1).key()))
-                        : Optional.empty();
-            });
-        }
     }
 
-    /** The state of one page across its retries. */
-    private final class PageRequest {
-        private final Query query;
-        private final long deadline;
-        private final Routes firstRoutes;
+    /** The state of one step across its retries. */
+    private final class StepRequest {
+        private final ListStep step;
         private final PageMerger merger;
-        private final long snapshotId;
-        private final boolean inShares;
-
         private final Promise<PageMerger> done = Promise.promise();
         private int missing;
         private String lastFailure = "";
 
-        PageRequest(Query query, Routes routes, long deadline, long snapshotId, boolean inShares) {
-            this.firstRoutes = routes;
-            this.missing = routes.partitions;
-            this.snapshotId = snapshotId;
-            this.inShares = inShares;
-            this.query = query;
-            this.deadline = deadline;
-            this.merger = new PageMerger(query);
+        StepRequest(ListStep step) {
+            this.step = step;
+            this.merger = step.newMerger();
         }
 
-        Future<PageMerger> start() {
+        Future<PageMerger> start(Routes routes) {
             Scheduler.Cancellable timer = scheduler.schedule(
-                    millisLeft(),
+                    Math.max(1, step.deadline() - scheduler.nowMillis()),
                     () -> fail("Cannot list keys: no leader is ready for " + missing + " of the partitions."
                             + lastFailure));
-            fetch(firstRoutes);
+            check(routes);
             return done.future().onComplete(result -> timer.cancel());
         }
 
-        private void fetch(Routes routes) {
+        private void check(Routes routes) {
             if (routes.anyUnavailable) {
                 fail("Cannot list keys: most replicas of a partition are down.");
             }
             if (!done.future().isComplete()) {
-                routes.lanes.forEach((lane, some) -> fetch(lane.worker, some));
+                missing = routes.lanes.partitions().size();
+                CrossCheck check = new CrossCheck(witnesses, routes.lanes, step, merger);
+                check.run().onComplete(unlisted -> onChecked(unlisted, check.lastFailure()), done::tryFail);
             }
         }
 
-        private void fetch(int worker, List<Integer> partitions) {
-            int limit = inShares
-                    ? KeyHash.likelyShare(query.limit(), partitions.size(), firstRoutes.partitions)
-                    : query.limit();
-            LaneQuery asked = new LaneQuery(partitions, query.span(), limit, query.values(), snapshotId, query.small());
-            Promise<LanePage> response = Promise.promise();
-            send(worker, asked, Math.min(FIRST_REPEAT_MILLIS, 1 + query.timeoutMillis() / 2), response);
-            search.whileLeading(worker, partitions, response.future())
-                    .onFailure(response::tryFail)
-                    .onFailure(cause -> {
-                        lastFailure = " The last failure was: " + cause.getMessage() + ".";
-                        retry(partitions);
-                    })
-                    .onSuccess(page -> {
-                        lastFailure = "";
-                        merger.add(page);
-                        List<Integer> unserved = partitions.stream()
-                                .filter(page.unservedPartitions()::contains)
-                                .toList();
-                        missing -= partitions.size() - unserved.size();
-                        if (missing == 0) {
-                            done.tryComplete(merger);
-                        } else if (!unserved.isEmpty()) {
-                            retry(unserved);
-                        }
-                    });
-        }
-
-        /** Repeats the request at doubling intervals. The first response counts, because the leader may be slow. */
-        private void send(int worker, LaneQuery asked, long repeatMillis, Promise<LanePage> response) {
-            transport
-                    .list(worker, asked, millisLeft())
-                    .onSuccess(response::tryComplete)
-                    .onFailure(response::tryFail);
-            if (repeatMillis < millisLeft()) {
-                Scheduler.Cancellable repeat =
-                        scheduler.schedule(repeatMillis, () -> send(worker, asked, 2 * repeatMillis, response));
-                response.future().onComplete(any -> repeat.cancel());
-            }
-        }
-
-        private void retry(List<Integer> partitions) {
-            if (query.snapshot() || query.small()) {
-                fail("A lane may have lost its mark, or a small query would have to wait for a leader." + lastFailure);
+        private void onChecked(List<Integer> unlisted, String failure) {
+            missing = unlisted.size();
+            lastFailure = failure;
+            if (unlisted.isEmpty()) {
+                done.tryComplete(merger);
+            } else if (!step.mayRetry()) {
+                // Only a read tells a replaced leader so. After a small query, its large repeat sends these reads.
+                if (!step.query().small()) {
+                    search.find(unlisted);
+                }
+                fail("A lane may have lost its mark, or a small query would have to wait for a leader." + failure);
             } else if (!done.future().isComplete()) {
-                Future.join(search.find(partitions), scheduler.delay(RETRY_DELAY_MILLIS))
-                        .onComplete(found -> fetch(routesTo(partitions)));
+                Future.join(search.find(unlisted), scheduler.delay(RETRY_DELAY_MILLIS))
+                        .onComplete(found -> check(routesTo(unlisted)));
             }
-        }
-
-        private long millisLeft() {
-            return Math.max(1, deadline - scheduler.nowMillis());
         }
 
         private void fail(String reason) {

@@ -10,8 +10,8 @@ import java.util.List;
 /** Lists the keys of the whole cluster by asking the verified leader of each partition. */
 @FunctionalInterface
 public interface KeyListing {
-    /** A snapshot with more keys is read in several pages. */
-    int SNAPSHOT_PAGE_KEYS = 2_000;
+    /** More keys are read in several steps. */
+    int STEP_KEYS = 2_000;
 
     /** The limits of a small query. */
     int SMALL_KEYS = 128;
@@ -49,6 +49,15 @@ public interface KeyListing {
                     snapshot,
                     timeoutMillis,
                     true);
+        }
+
+        /** The first step of such a query ends its marks. */
+        boolean isSmallSnapshot() {
+            return small && snapshot;
+        }
+
+        Query within(KeySpan part, int keys) {
+            return new Query(part, keys, values, bytes, snapshot, timeoutMillis, small);
         }
 
         public Query withTimeoutMillis(long millis) {

@@ -90,7 +90,7 @@ final class LaneSnapshots {
     /** A snapshot still shows the values that have expired since its mark. */
     long limitCutoff(LaneQuery query, long expiryCutoff) {
         Mark mark = marks.get(query.snapshotId());
-        return mark == null ? expiryCutoff : Math.min(expiryCutoff, Collections.min(mark.times.values()));
+        return mark == null ? expiryCutoff : Math.min(expiryCutoff, mark.earliestTime);
     }
 
     /** Holds that overlap share one limit. They also end soon after their gateways have fallen silent. */
@@ -133,7 +133,7 @@ final class LaneSnapshots {
     void drop(long id) {
         Mark mark = marks.remove(id);
         if (mark != null) {
-            mark.group.leaders().forEach(leader -> leader.observers().remove(mark));
+            mark.group.observers().remove(mark);
             mark.timer.cancel();
             mark.listable = false;
             memory.release(mark.bytes);
@@ -148,6 +148,7 @@ final class LaneSnapshots {
         private final Scheduler.Cancellable timer;
         private final Map<Leader, Long> times = new HashMap<>();
         private final Map<Bytes, Optional<ListedKey>> replaced = new HashMap<>();
+        private long earliestTime = Long.MAX_VALUE;
         private boolean changed;
         private boolean listable;
         private long bytes;
@@ -161,9 +162,13 @@ final class LaneSnapshots {
 
         void open() {
             marks.put(query.snapshotId(), this);
-            group.leaders().forEach(leader -> leader.observers().add(this));
-            group.leaders()
-                    .forEach(leader -> times.put(leader, leader.leadership().wallClockMillis()));
+            long clock = scheduler.wallClockMillis();
+            for (Leader leader : group.leaders()) {
+                long time = leader.leadership().wallClockMillis(clock);
+                times.put(leader, time);
+                earliestTime = Math.min(earliestTime, time);
+            }
+            group.observers().add(this);
             for (Bytes key : group.dirtyKeys(query.span())) {
                 if (knownRow(key).flatMap(row -> row.state().intent()).isPresent()) {
                     changed = true;
@@ -198,7 +203,7 @@ final class LaneSnapshots {
         /** Other lists may now omit an unwritten value that the mark saw as live (rule stored-time-changes-marks). */
         private boolean endsValues(Bytes key, Row next) {
             return key.equals(PartitionMetadata.KEY)
-                    && PartitionMetadata.of(Optional.of(next)).expiredUpTo() > Collections.min(times.values());
+                    && PartitionMetadata.of(Optional.of(next)).expiredUpTo() > earliestTime;
         }
 
         /** An earlier write may renew the value, or another site's version outlive it (rule prove-expiry-at-mark). */

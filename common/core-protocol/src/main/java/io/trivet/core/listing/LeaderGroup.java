@@ -3,6 +3,8 @@ package io.trivet.core.listing;
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
+import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.PartitionMetadata;
@@ -18,24 +20,24 @@ import java.util.function.IntFunction;
 
 /**
  * The verified leaders of some partitions in one lane, for as long as no other leader can have written. Most lists
- * ask for the same partitions, so they share a group and its confirmations.
+ * ask for the same partitions, so they share a group.
  */
 final class LeaderGroup {
 
     private final Scheduler scheduler;
     private final List<Integer> partitions = new ArrayList<>();
-    private final List<Integer> skipped = new ArrayList<>();
     private final List<Leader> leaders = new ArrayList<>();
     private final List<Integer> generations = new ArrayList<>();
     private final Map<Integer, Leader> byPartition = new HashMap<>();
-    private Optional<Future<Void>> nextConfirmation = Optional.empty();
+    private final GroupObservers observers = new GroupObservers(leaders);
+    private boolean isComplete = true;
 
     LeaderGroup(List<Integer> requested, IntFunction<Optional<Leader>> verifiedLeader, Scheduler scheduler) {
         this.scheduler = scheduler;
         for (int partition : requested) {
             Optional<Leader> leader = verifiedLeader.apply(partition);
             if (leader.isEmpty()) {
-                skipped.add(partition);
+                isComplete = false;
             } else if (byPartition.put(partition, leader.get()) == null) {
                 partitions.add(partition);
                 leaders.add(leader.get());
@@ -54,13 +56,21 @@ final class LeaderGroup {
         return partitions;
     }
 
-    /** Returns the requested partitions without a verified leader. */
-    List<Integer> skipped() {
-        return skipped;
+    boolean isEmpty() {
+        return leaders.isEmpty();
+    }
+
+    /** Whether each requested partition has a verified leader. */
+    boolean isComplete() {
+        return isComplete;
     }
 
     List<Leader> leaders() {
         return leaders;
+    }
+
+    GroupObservers observers() {
+        return observers;
     }
 
     /** Requires at least one leader. */
@@ -75,7 +85,7 @@ final class LeaderGroup {
 
     /** Whether a new group for these partitions would be the same. */
     boolean serves(List<Integer> requested) {
-        return skipped.isEmpty() && partitions.equals(requested) && isUnchanged();
+        return isComplete && partitions.equals(requested) && isUnchanged();
     }
 
     /** Whether no other leader has written. In a renewal, a ballot is not proof (rule folder-needs-same-leaders). */
@@ -88,18 +98,23 @@ final class LeaderGroup {
         return true;
     }
 
+    long ownWallClockMillis() {
+        return scheduler.wallClockMillis();
+    }
+
     long latestWallClockMillis() {
+        long clock = scheduler.wallClockMillis();
         return leaders.stream()
-                .mapToLong(each -> each.leadership().wallClockMillis())
+                .mapToLong(each -> each.leadership().wallClockMillis(clock))
                 .max()
-                .orElseThrow();
+                .orElse(0);
     }
 
     long expiryCutoff() {
         return leaders.stream()
                 .mapToLong(each -> each.expiryCutoff().orElse(0))
                 .min()
-                .orElseThrow();
+                .orElse(0);
     }
 
     boolean canUseExpiryCutoff() {
@@ -116,22 +131,28 @@ final class LeaderGroup {
         return dirty;
     }
 
-    /** Confirms that no other leader can have written to these partitions before this call. */
-    Future<Void> confirm() {
-        if (nextConfirmation.isEmpty()) {
-            Future<Void> endOfTurn = Future.future(turn -> scheduler.runAtEndOfTurn(turn::complete));
-            nextConfirmation = Optional.of(endOfTurn.compose(now -> confirmNow()));
+    /**
+     * Returns the ballot of each of these partitions, or none if the lane's own replica has promised another. Fails if
+     * another leader may have written since this group was formed (rule report-only-won-ballots).
+     */
+    Future<List<Ballot>> ballots(List<Integer> requested, LaneReplicas lane) {
+        List<Ballot> ballots = new ArrayList<>(requested.size());
+        List<Future<Void>> renewals = new ArrayList<>();
+        for (int partition : requested) {
+            int index = ballots.size();
+            Leader leader = leaderOf(partition);
+            Ballot ballot = leader == null ? Ballot.NONE : leader.leadership().ballot();
+            ballots.add(ballot.equals(lane.usablePromise(partition)) ? ballot : Ballot.NONE);
+            if (leader != null && leader.leadership().isPaused()) {
+                // In a renewal, replicas promise the new ballot before its leader learns of a leader in between.
+                renewals.add(leader.confirmation()
+                        .request()
+                        .onSuccess(won -> ballots.set(index, leader.leadership().ballot())));
+            }
         }
-        return nextConfirmation.get();
-    }
-
-    private Future<Void> confirmNow() {
-        nextConfirmation = Optional.empty();
-        return Future.all(leaders.stream()
-                        .map(each -> each.confirmation().request())
-                        .toList())
-                .compose(confirmed -> isUnchanged()
-                        ? Future.succeededFuture()
+        return Future.all(renewals)
+                .compose(won -> isUnchanged()
+                        ? Future.succeededFuture(ballots)
                         : Future.failedFuture("the leader changed during the listing"));
     }
 }

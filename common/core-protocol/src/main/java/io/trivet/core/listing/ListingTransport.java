@@ -1,5 +1,6 @@
 package io.trivet.core.listing;
 
+import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.vertx.core.Future;
 
 /** Sends a gateway's requests for pages to the workers. */
@@ -11,4 +12,6 @@ public interface ListingTransport {
     Future<LanePage> list(int worker, LaneQuery query, long timeoutMillis);
 
     Future<SnapshotMark.Answer> mark(int worker, SnapshotMark mark, long timeoutMillis);
+
+    WorkerHealth health();
 }

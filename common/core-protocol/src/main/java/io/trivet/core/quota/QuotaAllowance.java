@@ -12,7 +12,7 @@ import java.util.Map;
  * use and not from the limit, because a flood may have left the quota far above its limit.
  */
 public final class QuotaAllowance {
-    private static final int MAX_BYTES = 16 << 10;
+    public static final int MAX_BYTES = 16 << 10;
     private static final int BYTES_PER_ROW = 1 << 10;
 
     private final LimitRegistry scope;

@@ -125,10 +125,6 @@ public final class Gateway {
         return random.getAsLong();
     }
 
-    long inFlight() {
-        return inFlight.used();
-    }
-
     void addPending(OperationId id) {
         pendingIds.merge(id, 1, Integer::sum);
         inFlight.add(1);

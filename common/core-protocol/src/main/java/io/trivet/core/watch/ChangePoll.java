@@ -18,15 +18,11 @@ public record ChangePoll(
         long waitMillis,
         Optional<PrefixSet> prefixes,
         PrefixSet keys) {
-    public boolean isFiltered() {
-        return !keys.equals(PrefixSet.ALL);
-    }
-
     /** The position up to which the gateway knows a partition's changes. */
     public record PartitionPosition(int partition, WatchPosition position) {}
 
     boolean catchesUpOnPrefix() {
-        return !isLongPoll() && isFiltered() && keys.prefixes().size() == 1;
+        return !isLongPoll() && !keys.equals(PrefixSet.ALL) && keys.prefixes().size() == 1;
     }
 
     public boolean isLongPoll() {

@@ -25,12 +25,15 @@ final class BackupDriverTest implements BackupSink {
     private final VirtualTime time = new VirtualTime();
     private final SimScheduler scheduler = new SimScheduler(time, 0, SimWallClock.exact());
     private final List<Integer> holdMillis = new ArrayList<>();
+    private final List<Integer> ended = new ArrayList<>();
 
     /** Runs a backup against leaders that answer after 5 ms. */
     private Future<BackupDriver.Result> run(Function<BackupRequest, Status> leaders) {
         BackupTransport transport = (request, timeout) -> {
             if (request.partition() == 0 && request.step() instanceof Step.TakeChanges take && take.holdMillis() > 0) {
                 holdMillis.add(take.holdMillis());
+            } else if (request.step() instanceof Step.End) {
+                ended.add(request.partition());
             }
             return scheduler.delay(5).map(later -> BackupResponse.of(leaders.apply(request)));
         };
@@ -65,6 +68,13 @@ final class BackupDriverTest implements BackupSink {
         assertEquals(
                 "No leader is ready for 1 of the 4 partitions.", result.cause().getMessage());
         assertEquals(List.of(), holdMillis);
+    }
+
+    @Test
+    void endsAtOnceIfALaneServesTooManyBackups() {
+        Future<BackupDriver.Result> result = run(request -> request.partition() == 3 ? Status.FULL : Status.DONE);
+        assertTrue(result.cause().getMessage().startsWith("Too many backups"));
+        assertEquals(List.of(0, 1, 2, 3), ended);
     }
 
     @Test

@@ -33,6 +33,11 @@ class FolderCacheTest {
         return cluster.queries;
     }
 
+    /** A small query gives up before it asks a witness about large values. */
+    private boolean misses(String prefix) {
+        return queriesOf(prefix) > 0 && cluster.hits == 0;
+    }
+
     private void cache(String prefix) {
         cluster.list(small(prefix));
         cluster.list(small(prefix));
@@ -45,8 +50,33 @@ class FolderCacheTest {
         assertEquals(List.of(ONE_PAGE, 0), List.of(queriesOf("f/"), cluster.hits));
         cluster.list("f/");
         assertEquals(0, cluster.hits, "the large query of the same list");
-        assertEquals(List.of(ONE_PAGE, 1), List.of(queriesOf("f/"), cluster.hits));
+        assertEquals(List.of(2 * ONE_PAGE, 0), List.of(queriesOf("f/"), cluster.hits), "the page, and the load");
         assertEquals(List.of(0, 1), List.of(queriesOf("f/"), cluster.hits));
+    }
+
+    @Test
+    void onlyAFewLoadsRunAtATime() {
+        List<String> prefixes = IntStream.range(0, 10).mapToObj(i -> i + "/").toList();
+        cluster.isLost = message -> message.request() instanceof LaneQuery query && !query.small();
+        prefixes.forEach(this::cache);
+        assertEquals(3, cluster.receiversOf(LaneQuery.class).size(), "the last list has started no load");
+
+        cluster.isLost = message -> false;
+        cluster.scheduler.advance(20_000);
+        cache("9/");
+        assertEquals(0, queriesOf("9/"));
+    }
+
+    @Test
+    void aListWithADelimiterReturnsOnlyWhatItShows() {
+        String value = "v".repeat(KeyListing.SMALL_BYTES / 64);
+        IntStream.range(100, 200).forEach(i -> cluster.put("f/" + i, value));
+        cluster.put("f/0/large", "v".repeat(KeyListing.SMALL_BYTES));
+        Query firstTwo = new Query(span("", "", false, "/", ""), 2, true, 1 << 20, false, 5_000).asSmall();
+        for (int i = 0; i < 3; i++) {
+            assertEquals(List.of("f/0/", "f/100"), keys(cluster.list(firstTwo)));
+        }
+        assertEquals(1, cluster.hits);
     }
 
     @Test
@@ -124,14 +154,14 @@ class FolderCacheTest {
 
         cache("c/");
         assertEquals(List.of(0, 0), List.of(queriesOf("a/"), queriesOf("c/")));
-        assertEquals(ONE_PAGE, queriesOf("b/"), "a load evicts");
+        assertTrue(misses("b/"), "a load evicts");
 
         assertEquals(
                 List.of(0, 0), List.of(queriesOf("a/"), queriesOf("c/")), "an evicted folder is not loaded at once");
 
         cluster.put("c/2", value);
         assertEquals(0, queriesOf("c/"));
-        assertEquals(ONE_PAGE, queriesOf("a/"), "a write evicts");
+        assertTrue(misses("a/"), "a write evicts");
     }
 
     @ParameterizedTest
@@ -143,10 +173,11 @@ class FolderCacheTest {
         assertEquals(0, queriesOf("f/"));
 
         cluster.put("f/more", value);
-        assertEquals(ONE_PAGE, queriesOf("f/"));
+        assertTrue(misses("f/"));
+        int page = cluster.queries;
         cluster.scheduler.advance(10_000);
-        assertEquals(2 * ONE_PAGE, queriesOf("f/"), "a load, and the page");
-        assertEquals(ONE_PAGE, queriesOf("f/"));
+        assertEquals(ONE_PAGE + page, queriesOf("f/"), "a load, and the page");
+        assertEquals(page, queriesOf("f/"));
         assertTrue(keys(cluster.list("f/")).contains("f/more"));
 
         cluster.write("f/0", new Operation.Action.Delete());

@@ -12,6 +12,7 @@ import io.trivet.core.consensus.protocol.ReplicaClient;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
+import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.consensus.replica.ConsensusFixtures;
 import io.trivet.core.consensus.replica.ConsensusFixtures.DelayedStorage;
 import io.trivet.core.consensus.replica.ConsensusFixtures.ManualScheduler;
@@ -62,6 +63,8 @@ final class ListingCluster implements ListingTransport, WorkerClient {
     final Gateway gateway;
     final List<InMemoryRows> databases = new ArrayList<>();
 
+    final List<LanePage> answers = new ArrayList<>();
+
     /** These three start again with each list. */
     final List<Message> messages = new ArrayList<>();
 
@@ -77,8 +80,10 @@ final class ListingCluster implements ListingTransport, WorkerClient {
     /** The time for which the databases delay each list. */
     long stallMillis;
 
-    /** The number of lanes that the workers appear to have for a leader. */
-    int replicaLanes = 1;
+    /** The number of lanes that the workers appear to have for a list. */
+    int lanes = 1;
+
+    WorkerHealth health = WorkerHealth.ALL_HEALTHY;
 
     private final List<LaneReplicas> replicas = new ArrayList<>();
     private final List<LaneKeyListing> listings = new ArrayList<>();
@@ -98,7 +103,7 @@ final class ListingCluster implements ListingTransport, WorkerClient {
         IntStream.range(0, workers).forEach(worker -> {
             databases.add(new InMemoryRows(0));
             replicas.add(connect(worker));
-            listings.add(new LaneKeyListing(() -> Optional.of(lane(worker)), scheduler, limits, settings));
+            listings.add(new LaneKeyListing(() -> Optional.of(lane(worker)), () -> this, scheduler, limits, settings));
         });
         replicas.forEach(lane -> lane.applyMap(map));
         gateway.updateMap(map);
@@ -146,11 +151,6 @@ final class ListingCluster implements ListingTransport, WorkerClient {
             }
 
             @Override
-            public String laneOf(int worker, int partition) {
-                return "lane " + Math.floorMod(partition, replicaLanes);
-            }
-
-            @Override
             public LimitRegistry limits() {
                 return limits;
             }
@@ -181,8 +181,9 @@ final class ListingCluster implements ListingTransport, WorkerClient {
             }
 
             @Override
-            public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
-                return counted(super.list(partitions, span, limit, valueBytes));
+            public Future<ListPage> list(
+                    List<Integer> partitions, List<Integer> witnessed, KeySpan span, int limit, long valueBytes) {
+                return counted(super.list(partitions, witnessed, span, limit, valueBytes));
             }
 
             private Future<ListPage> counted(Future<ListPage> page) {
@@ -263,12 +264,22 @@ final class ListingCluster implements ListingTransport, WorkerClient {
 
     @Override
     public String laneOf(int worker, int partition) {
-        return "";
+        return "lane " + partition % lanes;
+    }
+
+    @Override
+    public WorkerHealth health() {
+        return health;
     }
 
     @Override
     public Future<LanePage> list(int worker, LaneQuery query, long timeoutMillis) {
-        return deliver(worker, query, () -> listings.get(worker).list(query));
+        Promise<LanePage> answer = Promise.promise();
+        scheduler.schedule(timeoutMillis, () -> answer.tryFail("no answer"));
+        deliver(worker, query, () -> listings.get(worker).list(query))
+                .onSuccess(answers::add)
+                .onComplete(answer::tryComplete, answer::tryFail);
+        return answer.future();
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.KeySpan;
@@ -23,8 +24,8 @@ final class PageMergerTest {
         return new Query(KeySpan.of(Bytes.EMPTY, Bytes.EMPTY), limit, values, bytes, false, 1_000);
     }
 
-    private static LanePage listed(boolean more, String... keys) {
-        return new LanePage(Stream.of(keys).map(PageMergerTest::item).toList(), more, List.of());
+    private static ListPage listed(boolean more, String... keys) {
+        return new ListPage(Stream.of(keys).map(PageMergerTest::item).toList(), more);
     }
 
     private static ListedKey item(String key) {
@@ -33,9 +34,9 @@ final class PageMergerTest {
         return new ListedKey(Bytes.utf8(key), metadata, value, Bytes.EMPTY, 0);
     }
 
-    private static KeyListing.Page page(Query query, LanePage... pages) {
+    private static KeyListing.Page page(Query query, ListPage... pages) {
         PageMerger merger = new PageMerger(query);
-        Stream.of(pages).forEach(merger::add);
+        Stream.of(pages).forEach(page -> merger.add(page.items(), page.end()));
         return merger.page();
     }
 
@@ -89,9 +90,11 @@ final class PageMergerTest {
     }
 
     @Test
-    void withoutValuesOnlyKeysCount() {
-        assertEquals(
-                3,
-                page(query(10, false, 3), listed(false, "a", "b", "c")).items().size());
+    void aPageWithoutItemsCanEndTheOthers() {
+        PageMerger merger = new PageMerger(query(10, false, PLENTY));
+        merger.add(listed(false, "a", "c").items(), Optional.empty());
+        merger.add(List.of(), Optional.of(Bytes.utf8("b")));
+        assertEquals(List.of("a"), keys(merger.page()));
+        assertTrue(merger.page().more());
     }
 }

@@ -27,7 +27,7 @@ class SmallListTest {
         List<List<String>> withThree = messagesOfThreeLists(3, snapshot);
 
         assertEquals(withThree, messagesOfThreeLists(30, snapshot));
-        assertEquals(List.of("LaneQuery", "Confirm", "Confirm"), withThree.get(2), "the leader confirms too");
+        assertEquals(List.of("LaneQuery", "LaneQuery"), withThree.get(2), "the leader and one witness");
     }
 
     /** The lists are a miss, a load and a hit. All workers without a replica of the group are frozen. */

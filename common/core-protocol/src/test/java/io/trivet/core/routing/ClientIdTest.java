@@ -190,9 +190,9 @@ class ClientIdTest {
         OperationId id = OperationId.of(fixture.scheduler.wallClockMillis(), 1, 1);
         fixture.gateway.submit(PUT.withId(id));
         fixture.gateway.submit(PUT.withId(id));
-        assertEquals(2, fixture.gateway.inFlight());
+        assertEquals(2, fixture.inFlight());
         fixture.send(0).done(CREATED);
-        assertEquals(1, fixture.gateway.inFlight());
+        assertEquals(1, fixture.inFlight());
         fixture.gateway.submit(PUT);
         assertEquals(id, fixture.last().message().operation().answeredBelow());
         assertTrue(fixture.last().id().isAbove(id));

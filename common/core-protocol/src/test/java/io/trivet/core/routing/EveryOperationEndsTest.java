@@ -37,7 +37,7 @@ class EveryOperationEndsTest {
             fixture.advance(random.nextInt(60));
         }
         fixture.advance(GatewayFixture.TIMEOUT);
-        assertEquals(0, fixture.gateway.inFlight());
+        assertEquals(0, fixture.inFlight());
         assertEquals(0, fixture.scheduler.timers());
         assertTrue(fixture.sends.size() < OPERATIONS * 100, "sends: " + fixture.sends.size());
         for (int i = 0; i < OPERATIONS; i++) {

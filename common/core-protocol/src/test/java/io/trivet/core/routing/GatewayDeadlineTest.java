@@ -152,7 +152,7 @@ class GatewayDeadlineTest {
         fixture.advance(TIMEOUT);
         fixture.sends.forEach(send -> send.done(CREATED));
         assertUnknown(result);
-        assertEquals(0, fixture.gateway.inFlight());
+        assertEquals(0, fixture.inFlight());
         assertEquals(0, fixture.scheduler.timers());
     }
 

@@ -16,6 +16,9 @@ import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.WriteReply;
+import io.trivet.core.limit.Limit;
+import io.trivet.core.limit.LimitName;
+import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.RoundTrips;
@@ -48,6 +51,7 @@ final class GatewayFixture implements WorkerClient, WorkerHealth {
     final List<Promise<ClusterMap>> mapFetches = new ArrayList<>();
     RoundTrips roundTrips = RoundTrips.NONE;
     final Gateway gateway;
+    private final LimitRegistry limits = LimitRegistry.unread();
 
     GatewayFixture() {
         this(GatewaySettings.DEFAULTS);
@@ -86,6 +90,15 @@ final class GatewayFixture implements WorkerClient, WorkerHealth {
     @Override
     public RoundTrips roundTrips() {
         return roundTrips;
+    }
+
+    @Override
+    public LimitRegistry limits() {
+        return limits;
+    }
+
+    long inFlight() {
+        return limits.named(LimitName.GATEWAY_OPERATIONS).mapToLong(Limit::used).sum();
     }
 
     Send last() {

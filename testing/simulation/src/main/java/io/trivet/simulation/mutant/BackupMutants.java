@@ -13,6 +13,7 @@ final class BackupMutants {
                     in("BackupSession").replace("changed = !outdated.isEmpty()", "changed = false")),
             Mutant.of(
                     "check-after-the-moment: the check does not confirm the leadership",
+                    Scenario.BACKUP_OF_REPLACED_LEADER,
                     in("BackupSession")
                             .replace("changed ? Future.succeededFuture()", "true ? Future.succeededFuture()")),
             Mutant.of(
@@ -28,11 +29,12 @@ final class BackupMutants {
                     in("BackupSession").remove("note(key, chosen.state().variableBytes());")),
             Mutant.of(
                     "back-up-only-when-verified: the start does not note dirty keys",
+                    Scenario.UNCHOSEN_ROW_BEFORE_BACKUP,
                     in("BackupSession").remove("cache.dirtyKeys().forEach(this::noteDirty);")),
             Mutant.of(
                     "back-up-only-when-verified: a leader starts before it is verified",
                     Scenario.BACKUP_OF_OWN_ORPHAN,
-                    in("BackupRequestHandler").remove("!leader.leadership().isVerified() ||")),
+                    in("BackupRequestHandler").replace("!leader.leadership().isVerified()", "false")),
             Mutant.of(
                     "keep-notes-until-confirmed: the keys of a lost response are forgotten",
                     in("OutdatedKeys").replace("number < takenBy", "false")),

@@ -18,7 +18,7 @@ final class DamageMutants {
             Mutant.of(
                     "load-with-a-witness: a removed replica is a witness",
                     Scenario.REMOVED_WITNESS,
-                    in("Acceptor").replace("wasRemoved() || awaitsWipe()", "false")),
+                    in("Acceptor").remove("&& !hasItsRows()")),
             Mutant.of(
                     "compare-before-watermark: a voter without a row supports an old row",
                     Scenario.DAMAGED_LEADER,

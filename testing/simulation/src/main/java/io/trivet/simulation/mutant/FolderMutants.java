@@ -24,10 +24,10 @@ final class FolderMutants {
             Mutant.of(
                     "observe-before-loading-folder: the load of a folder brings back a deleted key",
                     Scenario.DELETE_DURING_LOAD,
-                    in("CachedFolder").remove("|| !loaded.future().isComplete()")),
+                    in("CachedFolder").remove("|| !isLoaded")),
             Mutant.of(
                     "observe-before-loading-folder: a part of a folder is cached as the whole",
-                    in("FolderCache").replace("page.hasMore()", "false")),
+                    in("FolderCache").replace("page.more()", "false")),
             Mutant.of(
                     "folder-needs-same-leaders: a cached folder survives another leader",
                     Scenario.CACHE_AFTER_OTHER_LEADER,
@@ -56,40 +56,51 @@ final class FolderMutants {
             Mutant.of(
                     "list-with-a-witness: a list has no witness",
                     Scenario.LIST_BY_DAMAGED_LEADER,
-                    in("StoredKeys").remove("doubtful.addAll(differences(page, others));")),
+                    in("ListProof").replace("needsWitness = !isCached", "needsWitness = false")),
             Mutant.of(
                     "list-with-a-witness: a list checks only the keys that its leader has",
-                    in("StoredKeys").remove("keys.addAll(witnessed.keySet());")),
+                    in("CrossCheck").remove("copies.items().forEach(item -> different.add(item.key()));")),
             Mutant.of(
                     "list-with-a-witness: a witness leaves out an intent without a value",
                     Scenario.LIST_OF_LOST_INTENT,
-                    in("StoredKeys")
-                            .replace(
-                                    "witnessed.put(item.key(), item)",
-                                    "witnessed.compute(item.key(), (key, none) -> item.version() > 0 ? item : null)")),
+                    in("CrossCheck").replace(".isWitnessedBy(query))", ".isWitnessedBy(query) && item.version() > 0)")),
             Mutant.of(
                     "list-with-a-witness: a page goes on beyond the page of its witness",
                     Scenario.SHORT_PAGE_OF_WITNESS,
-                    in("StoredKeys").replace("new ArrayList<>(others)", "new ArrayList<>()")),
+                    in("CrossCheck").remove("listed.endAt(copies.end());")),
             Mutant.of(
-                    "list-with-a-witness: a removed replica is the witness of a list",
+                    "witness-keeps-its-rows: a removed replica is the witness of a list",
                     Scenario.LIST_WITH_REMOVED_WITNESS,
-                    in("PartitionReplica").replace("acceptor.refusal(ballot).isEmpty()", "hasPromised(ballot)")),
+                    in("PartitionReplica").replace("acceptor.hasItsRows()", "true")),
+            Mutant.of(
+                    "witness-keeps-its-rows: a witness drops its rows during its query",
+                    Scenario.WITNESS_REMOVED_DURING_QUERY,
+                    in("LaneScan").replace("hasRows ?", "true ?")),
+            Mutant.of(
+                    "witness-keeps-its-rows: a joining replica is the witness of a list",
+                    Scenario.LIST_WITH_JOINING_WITNESS,
+                    in("ListProof").remove("&& config.voters().contains(worker)")),
+            Mutant.of(
+                    "small-snapshot-checks-mark: a lane with several partitions sets its own mark",
+                    Scenario.FAILOVER_BEFORE_OWN_MARK,
+                    in("ClusterKeyListing").replace("lanes.partitions().size() == 1", "lanes.leaders().size() == 1")),
+            Mutant.of(
+                    "small-snapshot-checks-mark: several lanes set their own marks",
+                    Scenario.WRITES_BETWEEN_OWN_MARKS,
+                    in("ClusterKeyListing").replace("routes.lanes.partitions().size() == 1", "true")),
+            Mutant.of(
+                    "small-snapshot-checks-mark: a small snapshot reads a disputed key under a new mark",
+                    Scenario.DISPUTE_IN_SMALL_SNAPSHOT,
+                    in("CrossCheck").replace("step.query().isSmallSnapshot()", "false")),
             Mutant.of(
                     "list-with-a-witness: a list waits for a frozen witness",
                     Scenario.LIST_WITH_FROZEN_WITNESS,
-                    in("ListWitnesses")
-                            .remove("avoidedUntil.put(worker, env.scheduler().nowMillis() + AVOID_MILLIS);")),
+                    in("WitnessChoice").remove("avoidedUntil.put(worker, scheduler.nowMillis() + AVOID_MILLIS);")),
             Mutant.of(
                     "pages-skip-no-key: a list asks one leader for keys outside a group",
                     in("ClusterKeyListing")
                             .replace(
                                     "query.span().prefix().array()", "(query.span().prefix() + \"/@g/\").getBytes()")));
-
-    /** Only runs with transactions check that the reads of a snapshot have one moment. */
-    static final List<Mutant> ACROSS_KEYS = List.of(Mutant.of(
-            "small-snapshot-checks-mark: several lanes set their own marks",
-            in("ClusterKeyListing").replace("routes.lanes.size() == 1", "true")));
 
     private FolderMutants() {}
 }

@@ -20,6 +20,14 @@ final class LeakMutants {
                     Scenario.LOAD_WITHOUT_MEMORY,
                     in("KeyLearner").replace("result.cause() == NO_MEMORY", "false")),
             Mutant.of(
+                    "load-to-end-intents: an anchor waits for the memory that its intents hold",
+                    Scenario.ABORT_WITHOUT_MEMORY,
+                    in("KeyLearner").replace("queue.hasWaitingEndOfIntent()", "false")),
+            Mutant.of(
+                    "load-to-end-intents: large metadata waits for memory",
+                    Scenario.LARGE_METADATA_WITHOUT_MEMORY,
+                    in("KeyLearner").replace("== 0 && !queue.key().equals(PartitionMetadata.KEY)", "== 0")),
+            Mutant.of(
                     "leak: an operation of unknown outcome keeps its place at the gateway",
                     in("OperationDriver")
                             .insertAfter(

@@ -9,23 +9,47 @@ import java.util.List;
 final class ListMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
-                    "confirm-every-read: a list is not confirmed",
+                    "confirm-lists-at-gateway: a list is not confirmed",
+                    in("ListProof").remove("&& Quorum.of(config).isReachedBy(this::isSupportedBy)")),
+            Mutant.of(
+                    "confirm-lists-at-gateway: a higher promise confirms a list",
                     Scenario.LIST_BY_REPLACED_LEADER,
-                    in("LaneKeyListing").replace("leaders.confirm()", "Future.succeededFuture()")),
+                    in("ListProof").remove("&& !vote.promise.isAbove(ballot)")),
+            Mutant.of(
+                    "confirm-lists-at-gateway: the old voters confirm a list during a change",
+                    Scenario.LIST_AFTER_COMPLETED_CHANGE,
+                    in("ListProof").replace("Quorum.of(config)", "new Quorum.Majority(config.voters())")),
+            Mutant.of(
+                    "check-fence-before-confirming: a replaced process confirms a list",
+                    Scenario.LIST_WITH_REPLACED_WITNESS,
+                    in("LaneScan").remove(".compose(read -> lane.storage().checkFence())")),
+            Mutant.of(
+                    "confirm-in-leaders-epoch: the voters of an outdated map confirm a list",
+                    Scenario.LIST_WITH_OUTDATED_MAP,
+                    in("ListProof").replace("isInEpoch(leaders) ?", "true ?")),
+            Mutant.of(
+                    "report-only-won-ballots: a lane reports the ballot of an unfinished renewal",
+                    Scenario.LIST_BEFORE_RENEWAL_ENDS,
+                    in("LeaderGroup").replace("leader.leadership().isPaused()", "false")),
+            Mutant.of(
+                    "report-only-won-ballots: a leader votes for itself although its replica has promised more",
+                    Scenario.LIST_OUTVOTED_BY_OWN_REPLICA,
+                    in("LeaderGroup").replace("ballot.equals(lane.usablePromise(partition))", "true")),
             Mutant.of(
                     "list-only-when-verified: a leader lists before it is verified",
+                    Scenario.LIST_BY_UNVERIFIED_LEADER,
                     in("LeaderGroup").remove("&& leader.leadership().isVerified()")),
             Mutant.of(
                     "read-dirty-keys-again: a list trusts the keys that were dirty before its query",
                     Scenario.LATE_OWN_ROW,
-                    in("StoredKeys").insertBefore("Future<ListPage> own =", "doubtful.clear();")),
+                    in("StoredKeys").insertBefore("Future<ListPage> stored =", "dirty.clear();")),
             Mutant.of(
                     "read-dirty-keys-again: a list trusts the keys that became dirty during its query",
                     Scenario.EARLY_OWN_ROW,
-                    in("StoredKeys").remove("doubtful.addAll(leaders.dirtyKeys(span));")),
+                    in("StoredKeys").remove("dirty.addAll(leaders.dirtyKeys(span));")),
             Mutant.of(
                     "show-no-expired-value: a list shows expired keys",
-                    in("LaneKeyListing").replace("item.expiresAt() <= wallClockMillis", "false")),
+                    in("LaneScan").replace("item.expiresAt() <= wallClockMillis", "false")),
             Mutant.of(
                     "follow-the-stored-time: a leader judges expiry only by its own clock",
                     Scenario.READ_UNDER_SLOWER_CLOCK,
@@ -44,7 +68,7 @@ final class ListMutants {
             Mutant.of(
                     "follow-the-stored-time: a list judges expiry by the clock of its node",
                     Scenario.LIST_UNDER_SLOWER_CLOCK,
-                    in("LaneKeyListing").replace("leaders.latestWallClockMillis()", "scheduler.wallClockMillis()")),
+                    in("LaneScan").replace("? leaders.latestWallClockMillis()", "? leaders.ownWallClockMillis()")),
             Mutant.of(
                     "stored-time-needs-comparison: a list leaves out a value that an orphan renews",
                     Scenario.RENEWAL_IN_ORPHAN,
@@ -78,21 +102,30 @@ final class ListMutants {
                     Scenario.EXPIRY_AFTER_MARKS,
                     in("LaneSnapshots").replace("mark == null ? expiryCutoff", "true ? expiryCutoff")),
             Mutant.of(
+                    "stored-time-changes-marks: a snapshot uses a folder that was loaded after its moment",
+                    Scenario.EXPIRY_BEFORE_LOAD,
+                    in("LaneScan").replace("snapshots.limitCutoff(request, cached.loadedAt())", "cached.loadedAt()")),
+            Mutant.of(
+                    "pages-skip-no-key: a list skips a folder whose first keys are absent",
+                    Scenario.FOLDER_BEHIND_DELETED_KEYS,
+                    in("PageScan").replace("isListed ?", "true ?")),
+            Mutant.of(
                     "pages-skip-no-key: a page goes on beyond a lane's incomplete page",
-                    in("PageMerger").replace("listed.hasMore() && !listed.items().isEmpty()", "false")),
+                    in("PageMerger").remove("endAt(pageEnd);")),
             Mutant.of(
                     "pages-skip-no-key: a page leaves out the partitions that a lane has not served",
-                    in("ClusterKeyListing").replace("page.unservedPartitions()::contains", "any -> false")),
+                    in("ClusterKeyListing").replace("if (unlisted.isEmpty())", "if (true)")),
             Mutant.of(
                     "list-the-marked-state: a snapshot shows a write that overtakes its read",
                     Scenario.WRITE_DURING_SNAPSHOT_READ,
-                    in("LaneKeyListing").replace("replaced.getOrDefault(key, present)", "present")),
+                    in("LaneScan").replace("replaced.getOrDefault(key, present)", "present")),
             Mutant.of(
                     "mark-needs-same-leader: a snapshot survives a failover",
                     Scenario.FAILOVER_AFTER_MARK,
                     in("LaneSnapshots").replace("mark.group.isUnchanged()", "true")),
             Mutant.of(
                     "prove-expiry-at-mark: a snapshot shows expired keys",
+                    Scenario.EXPIRY_BEFORE_MARKS,
                     in("LaneSnapshots").replace("state.isExpired(wallClockMillis)", "false")),
             Mutant.of(
                     "prove-expiry-at-mark: a snapshot lacks a key that was renewed in time",
@@ -117,7 +150,7 @@ final class ListMutants {
             Mutant.of(
                     "estimate-without-waiting: the estimate of a snapshot's size waits for intents",
                     Scenario.ESTIMATE_DURING_INTENT,
-                    in("LaneKeyListing").replace("request.snapshotId() == LaneQuery.ESTIMATE", "false")));
+                    in("LaneScan").replace("request.snapshotId() == LaneQuery.ESTIMATE", "false")));
 
     /** Only runs with transactions check that the reads of a snapshot have one moment. */
     static final List<Mutant> ACROSS_KEYS = List.of(
@@ -134,8 +167,7 @@ final class ListMutants {
             Mutant.of(
                     "list-the-marked-state: a snapshot trusts the database for changed keys",
                     Scenario.WRITES_AFTER_MARK,
-                    in("LaneKeyListing")
-                            .remove("replaced.keySet().stream().filter(span::contains).forEach(changed::add);")),
+                    in("LaneScan").remove("replaced.keySet().stream().filter(this::isInPage).forEach(doubtful::add);")),
             Mutant.of(
                     "list-the-marked-state: a snapshot keeps the state before the last change",
                     Scenario.WRITES_AFTER_MARK,

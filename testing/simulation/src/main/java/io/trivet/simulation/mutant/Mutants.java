@@ -38,9 +38,7 @@ public final class Mutants {
 
     /** Returns the mutants that only runs with transactions and backups can catch. */
     public static List<Mutant> transactions() {
-        return Stream.of(TransactionMutants.ALL, ListMutants.ACROSS_KEYS, FolderMutants.ACROSS_KEYS)
-                .flatMap(List::stream)
-                .toList();
+        return concat(TransactionMutants.ALL, ListMutants.ACROSS_KEYS);
     }
 
     /** Returns the mutants that only runs whose keys keep their versions can catch. */

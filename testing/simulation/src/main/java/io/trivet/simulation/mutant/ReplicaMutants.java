@@ -62,9 +62,11 @@ final class ReplicaMutants {
                                     "WorkerSet.empty()")
                             .replace("storing.containsAll(config.joiningReplicas())", "true")),
             Mutant.of(
-                    "resign-before-dropping: a replica drops its rows while it leads",
+                    "resign-before-dropping: a replica drops its rows while it leads, and still reports its promise",
                     Scenario.LIST_BY_REMOVED_LEADER,
-                    in("PartitionReplica").replace("if (removed)", "if (false)")),
+                    in("PartitionReplica")
+                            .replace("if (removed)", "if (false)")
+                            .replace("acceptor.hasItsRows()", "true")),
             Mutant.of(
                     "removed-replica-stays-empty: a removed replica stores delayed rows",
                     in("Acceptor").replace("if (wasRemoved()) { return wrongEpoch", "if (false) { return wrongEpoch")),

@@ -7,7 +7,6 @@ import java.util.List;
 
 /** Bugs in transactions. */
 final class TransactionMutants {
-    private static final int RARE = 20_000;
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(
@@ -70,7 +69,7 @@ final class TransactionMutants {
                     in("TransactionAttempt").replace("inspected.size() > 1", "false")),
             Mutant.of(
                     "read-again-after-claims: the second read does not wait for the intents",
-                    RARE,
+                    Scenario.SLOW_CLAIM,
                     in("TransactionAttempt")
                             .replace("Future.join(intents, first)", "first")
                             .insertBefore(".map(second -> {", ".compose(early -> intents.map(early))")),

@@ -18,6 +18,8 @@ enum Fault {
     FAIL_COMMIT,
     CUT,
     ISOLATE,
+    /** Only the gateways still reach the worker. */
+    CUT_FROM_WORKERS,
     LOSE_DISK,
     FILL_DISK,
     POWER_LOSS,
@@ -31,7 +33,7 @@ enum Fault {
 
     /** With one of these at a time, no request to another node may fail. */
     static final List<Fault> HARMLESS_ALONE =
-            List.copyOf(EnumSet.complementOf(EnumSet.of(POWER_LOSS, ADD_WORKER, SECOND_PROCESS)));
+            List.copyOf(EnumSet.complementOf(EnumSet.of(CUT_FROM_WORKERS, POWER_LOSS, ADD_WORKER, SECOND_PROCESS)));
 
     private static final List<Fault> OF_WORKERS =
             List.of(PAUSE, PAUSE, PAUSE, KILL, KILL, CUT, ISOLATE, HANDOVER, ELECTION);
@@ -62,6 +64,8 @@ enum Fault {
                         random.pick(List.of(OF_WORKERS, OF_WORKERS, OF_WORKERS, OF_DATABASES, OF_IDENTITIES));
                     case DATABASE_FAULTS -> random.oneIn(6) ? OF_WORKERS : OF_DATABASES;
                     case STALE_WORKERS -> random.oneIn(3) ? OF_WORKERS : OF_IDENTITIES;
+                    case LISTS ->
+                        random.oneIn(3) ? OF_WORKERS : List.of(CUT_FROM_WORKERS, CUT_FROM_WORKERS, SECOND_PROCESS);
                     case REJOIN -> random.oneIn(4) ? OF_WORKERS : List.of(ELECTION);
                     default -> OF_WORKERS;
                 });

@@ -21,6 +21,9 @@ public final class NodeNemesis {
     private static final int MAX_WORKERS = 6;
     private static final int SETTLE_MILLIS = 3_000;
 
+    /** Long enough for another leader to take over and write, if the time limits are short. */
+    private static final int FAILOVER_MILLIS = 300;
+
     private final NodeCluster cluster;
     private final SeededRandom random;
     private final RunProfile.Kind kind;
@@ -161,6 +164,7 @@ public final class NodeNemesis {
             case FAIL_COMMIT -> node.process().failNextCommit();
             case CUT -> cut(node, List.of(random.pick(cluster.nodes())), millis);
             case ISOLATE -> cut(node, cluster.nodes(), millis);
+            case CUT_FROM_WORKERS -> cut(node, cluster.workers(), millis + FAILOVER_MILLIS);
             case LOSE_DISK -> loseDisk(node, millis);
             case FILL_DISK -> fillDisk(node, millis);
             case POWER_LOSS -> cluster.nodes().forEach(each -> each.kill(random.below(millis)));

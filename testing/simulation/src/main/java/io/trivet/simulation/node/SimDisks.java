@@ -21,7 +21,7 @@ import java.util.function.BiPredicate;
 /**
  * Loses, reverts and alters rows on all workers, including watermarks and the cluster map. It stays within the promise:
  * it damages a row only while all replicas have the key's latest write. It also waits until no read can still hold an
- * earlier damaged row of that key.
+ * earlier damaged row of that key, and until no list is running that began before all replicas had that write.
  */
 final class SimDisks {
 
@@ -36,6 +36,7 @@ final class SimDisks {
 
     private final Set<Place> damaged = new HashSet<>();
     private final Map<Place, Long> repairedAt = new HashMap<>();
+    private final Map<Bytes, Long> lastStoredAt = new HashMap<>();
 
     SimDisks(NodeCluster cluster) {
         this.cluster = cluster;
@@ -51,6 +52,7 @@ final class SimDisks {
             if (result.rows().get(i) == ReplicaStorage.RowStatus.STORED) {
                 Place place = new Place(worker, write.partition(), entry.key());
                 earlierRows.computeIfAbsent(place, first -> new ArrayList<>()).add(entry.row());
+                lastStoredAt.put(entry.key(), cluster.time().now());
                 if (damaged.remove(place)) {
                     repairedAt.put(place, cluster.time().now());
                 }
@@ -83,6 +85,7 @@ final class SimDisks {
                     : cluster.invariants().liveConfigs(place.partition);
             if (!configs.isEmpty()
                     && configs.stream().allMatch(config -> isOnAllReplicas(place, config))
+                    && !cluster.lists().hasRunSince(lastStoredAt.get(place.key))
                     && !wasJustRepairedElsewhere(place)) {
                 damage(place, random);
             }

@@ -52,6 +52,12 @@ final class SimLaneStore extends SimStore implements LaneStore {
         });
     }
 
+    /** Changes with each commit, so that every run has both kinds of load before a write. */
+    @Override
+    public boolean hasSlowReads() {
+        return commits.get() % 2 == 1;
+    }
+
     @Override
     public long commitCount() {
         return commits.get();

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
  */
 public final class Simulation {
     public static final int SEEDS_PER_RUN_WITH_BURSTS = 5;
+    public static final int SEEDS_PER_RUN_OF_LISTS = 7;
 
     private static final int BOOTSTRAP_LIMIT_MILLIS = 20_000;
     private static final int SETTLE_MILLIS = 700;
@@ -34,7 +35,9 @@ public final class Simulation {
     private Simulation(long seed, RunOptions options) {
         this.seed = seed;
         this.random = new SeededRandom(seed);
-        RunProfile drawn = RunProfile.of(random, options.operations());
+        RunProfile drawn = seed % SEEDS_PER_RUN_OF_LISTS == 0
+                ? RunProfile.ofLists(random, options.operations())
+                : RunProfile.of(random, options.operations());
         if (Math.floorMod(seed, SEEDS_PER_SLOW_RUN) == SEEDS_PER_SLOW_RUN - 1) {
             drawn = drawn.slowed();
         }

@@ -36,7 +36,8 @@ record SmallLimits(boolean hasBursts, Map<LimitName, Long> ceilings, int valueBy
             Map.entry(LimitName.WATCH_SCANS, 1),
             Map.entry(LimitName.REPLICA_REQUESTS, 24),
             Map.entry(LimitName.BACKUP_SESSIONS, 2),
-            Map.entry(LimitName.RPC_ADDRESSES, 6),
+            // A list may ask both lanes of six workers.
+            Map.entry(LimitName.RPC_ADDRESSES, 12),
             Map.entry(LimitName.RPC_REQUESTS, 16),
             Map.entry(LimitName.RPC_ADDRESS_REQUESTS, 8),
             // Each node may keep a long poll open.

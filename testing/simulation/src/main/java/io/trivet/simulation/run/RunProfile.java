@@ -28,7 +28,9 @@ public record RunProfile(
         /** Nothing is broken, but messages and commits take {@link #SLOWDOWN} times as long. */
         SLOW,
         /** The nodes have the real time limits, and faults last for seconds. */
-        HEALING
+        HEALING,
+        /** Lists ask many partitions, leaders that are cut off from their replicas, and the voters of old maps. */
+        LISTS
     }
 
     private static final int SLOWDOWN = 20;
@@ -70,6 +72,17 @@ public record RunProfile(
                 random.oneIn(4),
                 random.below(4));
         return new RunProfile(kind, shape, network, faults(kind, random), load, settings(kind, random));
+    }
+
+    /** Most messages arrive, because a list needs the answers of all lanes. */
+    public static RunProfile ofLists(SeededRandom random, int operations) {
+        RunProfile drawn = of(random, operations);
+        Shape shape = new Shape(
+                random.between(4, 6), 3, random.between(3, 10), random.between(5, 10), random.between(1, 2), 2, 1);
+        Network network = new Network(random.below(2) * 0.01, random.below(3) * 0.01, 0.02, random.between(1, 3));
+        Faults faults = new Faults(random.between(100, 400), random.below(3) * 400, 0, random.oneIn(4));
+        Load load = new Load(operations, 4, random.between(10, 40), drawn.load.expiry, drawn.load.clientIdQuarters);
+        return new RunProfile(Kind.LISTS, shape, network, faults, load, drawn.settings);
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.trivet.simulation.scenario;
 
+import static io.trivet.simulation.scenario.DamageScenarios.RARE_MAINTENANCE;
+import static io.trivet.simulation.scenario.DamageScenarios.REPAIR_MILLIS;
 import static io.trivet.simulation.scenario.ScriptedCluster.A;
 import static io.trivet.simulation.scenario.ScriptedCluster.B;
 
@@ -29,6 +31,20 @@ final class BackupScenarios {
         return backup.check(Map.of("k", "new"));
     }
 
+    /** Unnoticed by A, B leads and writes after the backup has copied A's page, and before the backup's moment. */
+    static Optional<String> replacedLeader() {
+        ScriptedCluster cluster = new ScriptedCluster(RARE_MAINTENANCE);
+        cluster.leadAndPut(A, "k", "old");
+        cluster.run(2 * REPAIR_MILLIS);
+        ScriptedBackup backup = new ScriptedBackup(cluster, A, "", Step.Check.class);
+        cluster.drop(ScriptedCluster.isolate(A));
+        cluster.leadAndPut(B, "k", "new");
+        backup.resume();
+        backup.routeTo(B);
+        cluster.run(5_000);
+        return backup.check(Map.of("k", "new"));
+    }
+
     /** A write starts after the backup, and before its page. Only A stores the write, so it is never chosen. */
     static Optional<String> unchosenRowInPage() {
         ScriptedCluster cluster = withValue("chosen");
@@ -36,6 +52,17 @@ final class BackupScenarios {
         cluster.drop(message -> message.isRequest(ReplicaRequest.Accept.class));
         cluster.worker(A).put("k", "unchosen");
         cluster.run(10);
+        backup.resume();
+        return backup.check(Map.of("k", "chosen"));
+    }
+
+    /** Such a write starts before the backup. */
+    static Optional<String> unchosenRowBeforeStart() {
+        ScriptedCluster cluster = withValue("chosen");
+        cluster.drop(message -> message.isRequest(ReplicaRequest.Accept.class));
+        cluster.worker(A).put("k", "unchosen");
+        cluster.run(10);
+        ScriptedBackup backup = new ScriptedBackup(cluster, A, "", Step.Copy.class);
         backup.resume();
         return backup.check(Map.of("k", "chosen"));
     }

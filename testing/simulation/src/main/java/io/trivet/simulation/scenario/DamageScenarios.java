@@ -205,11 +205,12 @@ final class DamageScenarios {
     /** A read finds one lost row. No later list may lack the other one, even if A is elected again. */
     static Optional<String> listAfterDamage(boolean resigns) {
         ScriptedCluster cluster = new ScriptedCluster(RARE_MAINTENANCE);
-        cluster.worker(A).letWitnessesAgree();
+
         cluster.lead(A);
         List.of(KEY, "next").forEach(key -> cluster.worker(A).put(key, "new"));
         cluster.run(2 * REPAIR_MILLIS);
         List.of(KEY, "next").forEach(key -> cluster.worker(A).damage(key, Optional.empty()));
+        cluster.worker(A).onMap(cluster.map());
         cluster.lead(A);
         cluster.worker(A).get(KEY).onSuccess(read -> {
             if (resigns) {

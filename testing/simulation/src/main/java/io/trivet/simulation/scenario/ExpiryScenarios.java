@@ -161,16 +161,37 @@ final class ExpiryScenarios {
                 : Optional.of("a list has changed a mark during its hold");
     }
 
-    /** Another list leaves out the values between the moment of a snapshot and its page. */
-    static Optional<String> expiryAfterMarks() {
+    /** Another list leaves out the values between the moment of a snapshot and its page, and may cache the rest. */
+    static Optional<String> expiryAfterMarks(boolean caches) {
         ExpiryScenarios script = new ExpiryScenarios();
         LaneKeyListing listing = script.cluster.worker(A).newListing();
         listing.mark(MARK);
         listing.mark(MARK);
         script.listLater(A, TTL_MILLIS);
+        script.cluster.worker(B).clock().jump(TTL_MILLIS);
+        for (int i = 0; caches && i < 2; i++) {
+            listing.list(ScriptedWorker.allKeysIfSmall(LaneQuery.NO_SNAPSHOT));
+            script.cluster.run(20);
+        }
         Future<List<String>> values = ScriptedWorker.list(listing, SNAPSHOT);
         script.cluster.run(50);
         return List.of("v", "v", "v").equals(values.result())
+                ? Optional.empty()
+                : Optional.of("a snapshot has returned " + values.result());
+    }
+
+    /** The values have expired before the marks, and a read deletes one of them afterwards. */
+    static Optional<String> expiryBeforeMarks() {
+        ExpiryScenarios script = new ExpiryScenarios();
+        ScriptedWorker leader = script.cluster.worker(A);
+        leader.clock().jump(TTL_MILLIS);
+        leader.listing().mark(MARK);
+        leader.listing().mark(MARK);
+        leader.get(script.key);
+        script.cluster.run(20);
+        Future<List<String>> values = ScriptedWorker.list(leader.listing(), SNAPSHOT);
+        script.cluster.run(50);
+        return List.of().equals(values.result())
                 ? Optional.empty()
                 : Optional.of("a snapshot has returned " + values.result());
     }

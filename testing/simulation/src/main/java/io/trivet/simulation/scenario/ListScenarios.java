@@ -9,6 +9,7 @@ import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.Operation;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.TransactionStep;
 import io.trivet.core.listing.LaneKeyListing;
 import io.trivet.core.listing.LaneQuery;
@@ -32,7 +33,6 @@ final class ListScenarios {
     static Optional<String> lateOwnRow() {
         ScriptedCluster cluster = withValue("old");
 
-        cluster.worker(A).letWitnessesAgree();
         cluster.dropOwn(ReplicaRequest.Accept.class::isInstance);
         cluster.worker(A).put(KEY, "chosen");
         cluster.run(10);
@@ -43,10 +43,24 @@ final class ListScenarios {
         }));
     }
 
+    /** B has missed a write, and leads. It has loaded the metadata, but has not compared its rows yet. */
+    static Optional<String> unverifiedLeader() {
+        ScriptedCluster cluster = withValue("old");
+        cluster.drop(ScriptedCluster.isolate(B));
+        cluster.worker(A).put(KEY, "chosen");
+        cluster.run(10);
+        cluster.drop(ScriptedCluster.isolate(A));
+        cluster.stallVerifications();
+        cluster.lead(B);
+        cluster.worker(B).leader().cache().load(PartitionMetadata.KEY);
+        cluster.run(20);
+        return check(cluster, cluster.worker(B).list(() -> {}, () -> {}).otherwise(List.of("chosen")));
+    }
+
     /** A write starts after the list. It reaches only A's database, and does so before the query. */
     static Optional<String> earlyOwnRow() {
         ScriptedCluster cluster = withValue("chosen");
-        cluster.worker(A).letWitnessesAgree();
+
         cluster.drop(message -> message.isRequest(ReplicaRequest.Accept.class));
         return check(cluster, cluster.worker(A).list(() -> cluster.worker(A).put(KEY, "unchosen"), () -> {}));
     }
@@ -67,7 +81,7 @@ final class ListScenarios {
     /** A write starts after the marks. It is chosen after the query, while the list reads its key. */
     static Optional<String> writeDuringSnapshotRead() {
         ScriptedCluster cluster = withValue("chosen");
-        cluster.worker(A).letWitnessesAgree();
+
         LaneKeyListing listing = marked(cluster);
         cluster.hold(message -> message.isResponse(ReplicaResponse.Confirmed.class));
         cluster.worker(A).put(KEY, "later");
@@ -102,7 +116,8 @@ final class ListScenarios {
             unchanged &= isUnchanged(second, query);
         }
         Future<List<String>> earlier = ScriptedWorker.list(first, SNAPSHOT);
-        Future<Integer> later = second.list(query).map(page -> page.items().size());
+        Future<Integer> later =
+                second.list(query).map(page -> page.led().items().size());
         cluster.run(50);
         return List.of("new").equals(earlier.result()) || later.result() == 0
                 ? Optional.empty()

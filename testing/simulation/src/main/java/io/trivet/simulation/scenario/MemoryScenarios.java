@@ -5,6 +5,11 @@ import static io.trivet.simulation.scenario.ScriptedCluster.A;
 import io.trivet.core.consensus.protocol.OperationOutcome;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.StepReply;
+import io.trivet.core.data.Bytes;
+import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.TransactionStep;
+import io.trivet.core.history.HistoryRules;
 import io.trivet.core.limit.Limit;
 import io.trivet.core.limit.LimitName;
 import io.vertx.core.Future;
@@ -50,5 +55,45 @@ final class MemoryScenarios {
                         && ScriptedWorker.valueOf(served).isPresent()
                 ? Optional.empty()
                 : Optional.of("the leader has not refused one read and served the next: " + refused.result());
+    }
+
+    /** Rows that cannot be evicted have filled the memory, as intents do until their anchor has answered. */
+    static Optional<String> abortWithoutMemory() {
+        ScriptedCluster cluster = new ScriptedCluster(DamageScenarios.RARE_MAINTENANCE);
+        cluster.leadAndPut(A, "anchor", LARGE);
+        cluster.worker(A).restart();
+        cluster.leadAndPut(A, "other", "v");
+        Limit cached = cluster.worker(A).limit(LimitName.CACHED_VALUES);
+        cached.add(3 * cached.max());
+        Future<OperationResponse> abort =
+                cluster.worker(A).execute(0, "anchor", TransactionStep.Decide.abort(RowStamp.NONE));
+        cluster.run(2 * cluster.settings().times().quorumTimeoutMillis());
+        return expectEnded(abort);
+    }
+
+    /** History rules have made the metadata so large that an ordinary key of that size would need memory to load. */
+    static Optional<String> largeMetadataWithoutMemory() {
+        ScriptedCluster cluster = new ScriptedCluster(DamageScenarios.RARE_MAINTENANCE);
+        cluster.lead(A);
+        HistoryRules rules = HistoryRules.NONE;
+        for (int i = 1; i <= 8; i++) {
+            rules = new HistoryRules(i, rules.with(Bytes.utf8(i + "p".repeat(200)), 1, 1_000));
+        }
+        cluster.worker(A).leader().cache().updateMetadata(rules::installIn);
+        cluster.run(50);
+        cluster.worker(A).restart();
+        Limit loading = cluster.worker(A).limit(LimitName.LOADING_VALUES);
+        loading.add(loading.max() + 1);
+        cluster.lead(A);
+        Future<OperationResponse> abort =
+                cluster.worker(A).execute(0, "anchor", TransactionStep.Decide.abort(RowStamp.NONE));
+        cluster.run(2 * cluster.settings().times().quorumTimeoutMillis());
+        return expectEnded(abort);
+    }
+
+    private static Optional<String> expectEnded(Future<OperationResponse> abort) {
+        return abort.succeeded() && abort.result().outcome() instanceof StepReply.Ended
+                ? Optional.empty()
+                : Optional.of("the anchor has not answered the abort: " + abort.result());
     }
 }

@@ -11,11 +11,10 @@ import io.trivet.core.consensus.protocol.ConsensusSettings.Maintenance;
 import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
 import io.trivet.core.consensus.protocol.ReplicaResponse;
-import io.trivet.core.listing.LanePage;
-import io.trivet.core.listing.LaneQuery;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerSet;
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -186,16 +185,13 @@ final class ReplicaChangeScenarios {
      */
     static Optional<String> wipedLeader() {
         ScriptedCluster cluster = syncedChange();
-        cluster.worker(D).letWitnessesAgree();
+
         cluster.lead(D);
         cluster.hold(message -> message.isRequest(ReplicaRequest.ListKeys.class));
         cluster.change(cluster.config().withNextEpoch(), D, A, B, C, D);
-        Future<LanePage> page = cluster.worker(D).newListing().list(ScriptedWorker.allKeys(LaneQuery.NO_SNAPSHOT));
+        Future<List<String>> list = cluster.worker(D).list(() -> {}, () -> {});
         cluster.run(50);
-        boolean served = page.succeeded() && page.result().unservedPartitions().isEmpty();
-        return served && page.result().items().isEmpty()
-                ? Optional.of("a list lacks an acknowledged write")
-                : Optional.empty();
+        return List.of().equals(list.result()) ? Optional.of("a list lacks an acknowledged write") : Optional.empty();
     }
 
     private static ScriptedCluster syncedChange() {

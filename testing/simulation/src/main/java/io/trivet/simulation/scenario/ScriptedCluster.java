@@ -63,6 +63,7 @@ final class ScriptedCluster {
     private final VirtualTime time = new VirtualTime();
     private final Invariants invariants = new Invariants();
 
+    private final ScriptedGateway gateway = new ScriptedGateway(this);
     private final ConsensusSettings.Maintenance maintenance;
     private final List<ScriptedWorker> scriptedWorkers = new ArrayList<>();
     private final List<Runnable> held = new ArrayList<>();
@@ -98,6 +99,10 @@ final class ScriptedCluster {
 
     ScriptedWorker worker(int number) {
         return scriptedWorkers.get(number);
+    }
+
+    ScriptedGateway gateway() {
+        return gateway;
     }
 
     void lead(int number) {

@@ -6,7 +6,6 @@ import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.replica.InMemoryRows;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
-import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.simulation.world.SimStoreOptions;
@@ -23,7 +22,6 @@ final class ScriptedDatabase {
     private int fence;
     private Runnable beforeList = () -> {};
     private Runnable afterList = () -> {};
-    private ReplicaStorage.ListPage lastPage;
 
     ScriptedDatabase(InMemoryRows rows) {
         this.rows = rows;
@@ -38,12 +36,6 @@ final class ScriptedDatabase {
     void aroundLists(Runnable before, Runnable after) {
         beforeList = before;
         afterList = after;
-    }
-
-    /** Returns the result of the last list, as a witness would send it. */
-    ReplicaStorage.ListPage lastPageWithoutValues() {
-        return new ReplicaStorage.ListPage(
-                lastPage.items().stream().map(ListedKey::withoutValue).toList(), lastPage.hasMore());
     }
 
     InMemoryRows rows() {
@@ -122,10 +114,10 @@ final class ScriptedDatabase {
         }
 
         @Override
-        public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
+        public Future<ListPage> list(
+                List<Integer> partitions, List<Integer> witnessed, KeySpan span, int limit, long valueBytes) {
             beforeList.run();
-            return fenced(() -> rows.list(partitions, span, limit, valueBytes))
-                    .onSuccess(page -> lastPage = page)
+            return fenced(() -> rows.list(partitions, witnessed, span, limit, valueBytes))
                     .andThen(listed -> afterList.run());
         }
 

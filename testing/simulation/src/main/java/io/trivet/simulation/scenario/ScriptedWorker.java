@@ -21,6 +21,7 @@ import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
@@ -54,12 +55,13 @@ final class ScriptedWorker {
     private final WatchFeed watchFeed;
     private final LimitRegistry limits = LimitRegistry.unread();
     private final SimWallClock clock = SimWallClock.exact();
+    private final LaneKeyListing listing;
     private LaneReplicas replica;
     private final Set<RowDamage> damageReports = new LinkedHashSet<>();
     private DiskLevel disks = DiskLevel.OK;
     private boolean synced;
     private boolean knownAsDown;
-    private boolean witnessesAgree;
+
     private long operations;
 
     ScriptedWorker(ScriptedCluster cluster, int number) {
@@ -69,6 +71,7 @@ final class ScriptedWorker {
         this.watchFeed =
                 new WatchFeed(new SimScheduler(cluster.time(), 0, clock), LimitRegistry.unread(), WATCH_LIMITS);
         this.replica = startAnother();
+        this.listing = newListing();
         watchFeed.attach(() -> Optional.of(replica));
     }
 
@@ -169,11 +172,6 @@ final class ScriptedWorker {
         knownAsDown = false;
     }
 
-    /** A witness would hide most bugs of a list, but not if it has missed or lost the same rows as this worker. */
-    void letWitnessesAgree() {
-        witnessesAgree = true;
-    }
-
     void restart() {
         replica.close("the worker restarts");
         replica = startAnother();
@@ -227,9 +225,19 @@ final class ScriptedWorker {
         return backups.handle(new BackupRequest(0, id, 2, 1, 1, new BackupRequest.Step.Copy(Bytes.EMPTY, 10)));
     }
 
+    void beforeLists(Runnable beforeQuery) {
+        rows.aroundLists(beforeQuery, () -> {});
+    }
+
+    /** Returns the listing that the {@link ScriptedGateway} asks. */
+    LaneKeyListing listing() {
+        return listing;
+    }
+
     LaneKeyListing newListing() {
         return new LaneKeyListing(
                 () -> Optional.of(replica),
+                cluster::gateway,
                 new SimScheduler(cluster.time(), 0, clock),
                 LimitRegistry.unread(),
                 cluster.settings());
@@ -239,15 +247,26 @@ final class ScriptedWorker {
         return new LaneQuery(List.of(0), KeySpan.of(Bytes.EMPTY, Bytes.EMPTY), 10, true, snapshotId);
     }
 
+    static LaneQuery allKeysIfSmall(long snapshotId) {
+        KeySpan all = KeySpan.of(Bytes.EMPTY, Bytes.EMPTY);
+        return new LaneQuery(List.of(0), all, 10, true, snapshotId, true, List.of(), false, List.of());
+    }
+
     static Future<List<String>> list(LaneKeyListing listing, long snapshotId) {
         return list(listing, allKeys(snapshotId));
     }
 
+    /** Takes the lane's word. A witness would hide most bugs, but not if it has missed or lost the same rows. */
     static Future<List<String>> list(LaneKeyListing listing, LaneQuery query) {
         return listing.list(query)
-                .map(page -> page.items().stream()
-                        .map(item -> item.value().orElseThrow().text())
-                        .toList());
+                .expecting(page -> !page.led().ballots().contains(Ballot.NONE))
+                .map(page -> valuesOf(page.led().items()));
+    }
+
+    static List<String> valuesOf(List<ListedKey> items) {
+        return items.stream()
+                .map(item -> item.value().orElse(item.key()).text())
+                .toList();
     }
 
     Future<OperationResponse> get(String key) {
@@ -289,9 +308,7 @@ final class ScriptedWorker {
 
         @Override
         public Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request) {
-            if (witnessesAgree && request instanceof ReplicaRequest.ListSpan) {
-                return Future.succeededFuture(new ReplicaResponse.SpanPage(rows.lastPageWithoutValues()));
-            }
+
             return cluster.send(number, worker, request);
         }
 

@@ -76,6 +76,30 @@ final class TransactionScenarios {
         return decided.reads().isEmpty() ? Optional.of("a transaction has found both keys absent") : Optional.empty();
     }
 
+    /**
+     * A transaction writes two keys and reads a third. Its second claim is slow, and a client creates the third key
+     * meanwhile. That client could still read the old value of the second key, so the transaction must see its write.
+     */
+    Optional<String> slowClaim() {
+        Future<?> created = newScheduler().delay(20).compose(any -> write("g", new Operation.Action.Increment(1)));
+        Function<OperationRequest, Future<OperationResponse>> network = request -> {
+            boolean isSlow =
+                    request.operation().action() instanceof TransactionStep.WriteIntent step && step.holdsIntents();
+            return isSlow ? created.compose(any -> deliver(request)) : deliver(request);
+        };
+        Future<TransactionOutcome> outcome = start(
+                network,
+                List.of(
+                        new Item(Bytes.utf8("e"), new Operation.Action.Increment(1)),
+                        new Item(Bytes.utf8("f"), new Operation.Action.Increment(1)),
+                        new Item(Bytes.utf8("g"), new Operation.Action.Get())));
+        cluster.run(3_000);
+        if (!(outcome.result() instanceof TransactionOutcome.Decided decided)) {
+            return Optional.of("a transaction has no result");
+        }
+        return decided.reads().isEmpty() ? Optional.of("a transaction has missed an earlier write") : Optional.empty();
+    }
+
     /** The response to a commit is lost. Later transactions make the anchor forget it before the gateway asks again. */
     Optional<String> forgottenCommit() {
         Promise<Void> reconnected = Promise.promise();
@@ -146,6 +170,17 @@ final class TransactionScenarios {
     /** Starts a transaction with the same action on each key, at a new gateway. */
     private Future<TransactionOutcome> start(
             Function<OperationRequest, Future<OperationResponse>> network, List<String> keys, Operation.Action action) {
+        return start(
+                network,
+                keys.stream().map(key -> new Item(Bytes.utf8(key), action)).toList());
+    }
+
+    private SimScheduler newScheduler() {
+        return new SimScheduler(cluster.time(), 0, SimWallClock.exact());
+    }
+
+    private Future<TransactionOutcome> start(
+            Function<OperationRequest, Future<OperationResponse>> network, List<Item> items) {
         WorkerClient workers = new WorkerClient() {
             @Override
             public Future<OperationResponse> send(int worker, OperationRequest request) {
@@ -157,11 +192,8 @@ final class TransactionScenarios {
                 return Future.succeededFuture(cluster.map());
             }
         };
-        SimScheduler time = new SimScheduler(cluster.time(), 0, SimWallClock.exact());
-        Gateway gateway = new Gateway(++gateways, GatewaySettings.DEFAULTS, time, random::nextLong, workers);
+        Gateway gateway = new Gateway(++gateways, GatewaySettings.DEFAULTS, newScheduler(), random::nextLong, workers);
         gateway.updateMap(cluster.map());
-        List<Item> items =
-                keys.stream().map(key -> new Item(Bytes.utf8(key), action)).toList();
         TransactionRequest.StoredLimit limit = TransactionRequest.StoredLimit.NONE;
         return TransactionDriver.run(
                 gateway,

@@ -1,5 +1,6 @@
 package io.trivet.simulation.workload;
 
+import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
@@ -46,7 +47,7 @@ final class SimList implements ListingTransport {
     private final Map<Bytes, Integer> reads = new TreeMap<>();
     private final Map<Bytes, CallResult> results = new TreeMap<>();
 
-    /** Ends a lane's pages early, as large values would. So a snapshot needs several pages. */
+    /** Ends a lane's pages early, as large values would. So a list needs several steps. */
     private int maxLaneKeys;
 
     SimList(TestedCluster cluster, ClientGateway gateway) {
@@ -61,12 +62,15 @@ final class SimList implements ListingTransport {
     Future<Void> run(SeededRandom random) {
         int keys = cluster.profile().shape().keys();
         Supplier<Bytes> bound = () -> random.oneIn(5) ? cluster.key(random.below(keys)) : Bytes.EMPTY;
-        Bytes prefix = Bytes.utf8(random.oneIn(2) ? "k" : random.pick(TestedCluster.FOLDERS));
+        // A witness hides most stale leaders, unless their folders are cached. That takes small lists of few prefixes.
+        boolean fillsCaches = cluster.profile().kind() == RunProfile.Kind.LISTS;
+        List<String> folders = fillsCaches ? TestedCluster.FOLDERS.subList(0, 1) : TestedCluster.FOLDERS;
+        Bytes prefix = Bytes.utf8(random.oneIn(2) ? "k" : random.pick(folders));
         Bytes delimiter = Bytes.utf8(random.oneIn(8) ? "/" : "");
         KeySpan span = new KeySpan(prefix, bound.get(), bound.get(), random.oneIn(3), delimiter, Bytes.EMPTY, false, 0)
                 .afterEntry(bound.get());
         boolean snapshot = random.oneIn(2);
-        maxLaneKeys = snapshot && random.oneIn(3) ? 1 + keys / 8 : Integer.MAX_VALUE;
+        maxLaneKeys = random.oneIn(3) ? 1 + keys / 8 : Integer.MAX_VALUE;
 
         for (Bytes key : IntStream.range(0, keys)
                 .mapToObj(cluster::key)
@@ -79,10 +83,11 @@ final class SimList implements ListingTransport {
         RunProfile profile = cluster.profile();
         int timeoutMillis = profile.timeoutMillis(profile.hasFaults() ? TIMEOUT_MILLIS : REAL_TIMEOUT_MILLIS);
         Query query = new Query(span, random.between(1, 3 * keys), !random.oneIn(8), 1 << 20, snapshot, timeoutMillis);
-        boolean triesSmall = random.oneIn(2);
+        boolean triesSmall = fillsCaches || random.oneIn(2);
         cluster.trace().add(() -> "list at " + gateway + ": " + query + (triesSmall ? ", small first" : ""));
 
         Promise<Page> page = Promise.promise();
+        cluster.lists().onStarted(cluster.time().now(), page.future());
         time.deliver(() -> page(query, triesSmall, random).onComplete(page::tryComplete, page::tryFail));
         cluster.time().schedule(timeoutMillis + 1, () -> page.tryFail("the gateway does not answer"));
         return page.future().transform(result -> {
@@ -103,8 +108,13 @@ final class SimList implements ListingTransport {
 
     /** The HTTP server always starts with a small query. Here it would hide most of the other queries. */
     private Future<Page> page(Query query, boolean triesSmall, SeededRandom random) {
-        KeyListing listing = new ClusterKeyListing(this, time, new LeaderSearch(gateway.gateway()), random::nextLong);
-        Future<Page> first = triesSmall ? listing.page(query.asSmall()) : Future.succeededFuture(Page.TOO_LARGE);
+        LeaderSearch search = new LeaderSearch(gateway.gateway());
+        KeyListing listing = new ClusterKeyListing(this, time, search, random::nextLong);
+        KeyListing small = cluster.lists()
+                .outdatedRoutes(search, random)
+                .<KeyListing>map(routes -> new ClusterKeyListing(this, time, routes.search(time), random::nextLong))
+                .orElse(listing);
+        Future<Page> first = triesSmall ? small.page(query.asSmall()) : Future.succeededFuture(Page.TOO_LARGE);
         return first.compose(page -> page.equals(Page.TOO_LARGE) ? listing.page(query) : first);
     }
 
@@ -159,7 +169,20 @@ final class SimList implements ListingTransport {
     public Future<LanePage> list(int worker, LaneQuery asked, long timeoutMillis) {
         int limit = Math.min(asked.limit(), maxLaneKeys);
         LaneQuery query = new LaneQuery(
-                asked.partitions(), asked.span(), limit, asked.includeValues(), asked.snapshotId(), asked.small());
+                asked.partitions(),
+                asked.span(),
+                limit,
+                asked.includeValues(),
+                asked.snapshotId(),
+                asked.small(),
+                asked.witnessed(),
+                asked.needsCopies(),
+                asked.disputed());
         return transport.list(worker, query, timeoutMillis);
+    }
+
+    @Override
+    public WorkerHealth health() {
+        return transport.health();
     }
 }

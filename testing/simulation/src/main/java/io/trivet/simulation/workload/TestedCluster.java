@@ -39,6 +39,7 @@ public abstract class TestedCluster {
     private final VersionCheck versions = new VersionCheck();
     private final Invariants invariants = new Invariants();
     private final CallHistory history = new CallHistory();
+    private final RecentLists lists;
     private long lastValue;
     private int runningClients;
     private boolean healed;
@@ -50,6 +51,7 @@ public abstract class TestedCluster {
         this.trace = trace;
         this.counters = counters;
         this.digest = new RunDigest(time);
+        this.lists = new RecentLists(profile.kind() == RunProfile.Kind.LISTS);
         this.transactions = withTransactions ? Optional.of(new TransactionHistory()) : Optional.empty();
         transactions.ifPresent(all ->
                 invariants.onChosenRow((key, row) -> SitePlan.isInternal(key) || key.startsWith(BURST_PREFIX)
@@ -77,7 +79,8 @@ public abstract class TestedCluster {
                 new SimClient(this, random.fork(), operations).start();
             }
         }
-        if (random.oneIn(2)) {
+        int listers = profile.kind() == RunProfile.Kind.LISTS ? 3 : random.below(2);
+        for (int i = 0; i < listers; i++) {
             clientStarted();
             keepListing(random.fork(), profile.load().operations() / clients);
         }
@@ -136,6 +139,10 @@ public abstract class TestedCluster {
 
     public void heal() {
         healed = true;
+    }
+
+    public RecentLists lists() {
+        return lists;
     }
 
     public FencingCheck fencing() {

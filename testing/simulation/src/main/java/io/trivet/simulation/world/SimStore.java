@@ -111,8 +111,11 @@ public class SimStore implements ReplicaStorage {
     }
 
     @Override
-    public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
-        return query(partitions.get(0), database -> database.rows().list(partitions, span, limit, valueBytes));
+    public Future<ListPage> list(
+            List<Integer> partitions, List<Integer> witnessed, KeySpan span, int limit, long valueBytes) {
+        return query(
+                (partitions.isEmpty() ? witnessed : partitions).get(0),
+                database -> database.rows().list(partitions, witnessed, span, limit, valueBytes));
     }
 
     @Override

@@ -36,6 +36,10 @@ final class MessageGrowthIT {
     private static final int FOLDERS = 50;
     private static final int FOLDER_KEYS = 10;
     private static final int TIMEOUT_MILLIS = 5_000;
+
+    /** The messages of the idle cluster are subtracted, but they vary a little. */
+    private static final double SLACK = 0.5;
+
     private static final Operation.Action PUT = new Operation.Action.Put(Bytes.utf8("v"), "", Operation.Action.NO_TTL);
 
     private final SeededRandom random = new SeededRandom(1);
@@ -54,20 +58,20 @@ final class MessageGrowthIT {
         Assumptions.assumeTrue(workers < 30 || TestRun.LONG, "the large clusters need -Dlong");
         start(workers, partitions);
         System.out.printf("%d workers, %d partitions%n", workers, partitions);
-        // For a list, each leader asks one other replica of each of its partitions.
-        int pairs = Math.min(partitions, workers * (workers - 1));
+        // A list asks each other worker once.
+        int perList = 2 * (workers - 1);
 
-        check("idle second", countIdleSecond(), 10 * (workers + 1) * (workers + 1));
+        check("idle second", countIdleSecond(), (int) (workers * (2.4 * workers + 40)));
         check("get", count(node -> get(node, anyKey())), 5);
         // Only small queries fill the cache, so this load must come before them.
-        check("list, not cached", count(node -> list(node, "app/", false)), 3 * workers + 4 * pairs);
-        check("list, cached", count(node -> list(node, "app/", true)), 3 * workers + 2 * pairs);
+        check("list, not cached", count(node -> list(node, "app/", false)), perList + SLACK);
+        check("list, cached", count(node -> list(node, "app/", true)), perList + SLACK);
         check("list of a group", count(node -> list(node, "app/@", true)), 5);
         check("put", count(node -> put(node, anyKey())), 12);
         check("transaction of 4 puts", count(this::putFourKeys), 80);
     }
 
-    private static void check(String name, double count, int limit) {
+    private static void check(String name, double count, double limit) {
         System.out.printf("  %-24s%,10.1f%n", name, count);
         assertTrue(count > 1 && count <= limit, name + " takes " + count + " messages, and its limit is " + limit);
     }

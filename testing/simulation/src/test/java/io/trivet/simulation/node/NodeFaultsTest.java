@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ch.qos.logback.classic.Level;
+import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.consensus.protocol.ReplicaStorage.Write;
 import io.trivet.fixture.VirtualTime;
@@ -110,7 +110,7 @@ final class NodeFaultsTest {
                     return null;
                 },
                 event -> {
-                    if (event.getLevel() == Level.ERROR) {
+                    if (event.getLoggerName().equals(ConsensusListener.class.getName())) {
                         errors.add(event.getFormattedMessage());
                     }
                 });

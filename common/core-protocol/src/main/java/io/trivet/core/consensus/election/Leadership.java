@@ -317,9 +317,12 @@ public final class Leadership {
         return env.scheduler().nowMillis();
     }
 
-    /** Is never before {@link #expiredUpTo} (rule follow-the-stored-time), unless that is a wrong time. */
     public long wallClockMillis() {
-        long clock = env.scheduler().wallClockMillis();
+        return wallClockMillis(env.scheduler().wallClockMillis());
+    }
+
+    /** Is never before {@link #expiredUpTo} (rule follow-the-stored-time), unless that is a wrong time. */
+    public long wallClockMillis(long clock) {
         return Math.max(clock, Math.min(expiredUpTo, clock + Scheduler.MAX_CLOCK_SKEW_MILLIS));
     }
 

@@ -66,7 +66,15 @@ public final class Witness {
         boolean asksAll = nowMillis() < asksAllUntil
                 || client.isUnreachable(preferred)
                 || client.health().roundTrips().longestMillis() > 0;
-        WorkerSet first = asksAll ? voters : WorkerSet.of(preferred);
+        return ask(request, asksAll ? voters : WorkerSet.of(preferred));
+    }
+
+    /** Asks all other voters at once, and returns the first answer. */
+    public <R> Future<R> askAll(ReplicaRequest<R> request) {
+        return ask(request, voters);
+    }
+
+    private <R> Future<R> ask(ReplicaRequest<R> request, WorkerSet first) {
         return proposer.newRequest(voters, request)
                 .startingWith(first)
                 .withFirstResendAfter(proposer.timeLimits().hedgeMillis())

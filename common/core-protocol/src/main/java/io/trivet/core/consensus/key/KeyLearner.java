@@ -72,8 +72,12 @@ final class KeyLearner {
     }
 
     private Future<Void> readOwnRow() {
-        Future<StampOrUnreadable> witness = proposer.witness()
-                .ask(new ReplicaRequest.ReadStamp(proposer.partition(), proposer.ballot(), queue.key()));
+        ReplicaRequest.ReadStamp read =
+                new ReplicaRequest.ReadStamp(proposer.partition(), proposer.ballot(), queue.key());
+        // A replica that first needs the row's page in its commit makes all writes of its lane wait for the disk.
+        boolean warmsAll = leadership.env().client().hasSlowReads() && queue.hasWaitingWrite();
+        Future<StampOrUnreadable> witness =
+                warmsAll ? proposer.witness().askAll(read) : proposer.witness().ask(read);
         return proposer.ask(leadership.env().self(), proposer.readRequest(queue.key()))
                 .compose(own ->
                         fitsInMemory(own) ? witness.compose(stamp -> useIfEqual(own, stamp)) : retryWhenMemoryIsFree());
@@ -198,7 +202,8 @@ final class KeyLearner {
         int size = response instanceof ReplicaResponse.Rows rows
                 ? rows.first().map(found -> found.state().variableBytes()).orElse(0)
                 : 0;
-        if (size > SMALL_VALUE_BYTES && reservedBytes == 0) {
+        // Every write needs the metadata, including those that free memory (rule load-to-end-intents).
+        if (size > SMALL_VALUE_BYTES && reservedBytes == 0 && !queue.key().equals(PartitionMetadata.KEY)) {
             missingBytes = size;
             return tryReserve();
         }
@@ -206,7 +211,7 @@ final class KeyLearner {
     }
 
     private boolean tryReserve() {
-        if (context.memory().tryReserve(missingBytes)) {
+        if (context.memory().tryReserve(missingBytes, queue.hasWaitingEndOfIntent())) {
             reservedBytes = missingBytes;
             missingBytes = 0;
         }

@@ -102,6 +102,14 @@ public final class KeyQueue {
         return !executor.isIdle();
     }
 
+    boolean hasWaitingWrite() {
+        return waiting.operations().anyMatch(operation -> !operation.isRead());
+    }
+
+    boolean hasWaitingEndOfIntent() {
+        return waiting.operations().anyMatch(IntentApplier::endsIntent);
+    }
+
     public boolean isIdle() {
         return !hasTasks() && waiting.isEmpty() && pendingReads == 0;
     }

@@ -25,7 +25,6 @@ public final class ScanPacer {
         this.scrubCooldown = scrubCooldown;
         this.scrubEndMillis = scheduler.nowMillis();
         this.syncs = new ScanThrottle(scheduler, limits, () -> operations, () -> false);
-
         this.comparisons = new ScanThrottle(scheduler, limits, () -> operations, () -> awaitedComparisons > 0);
     }
 

@@ -2,7 +2,6 @@ package io.trivet.core.consensus.protocol;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
-import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.PartitionConfig;
@@ -60,14 +59,6 @@ public sealed interface ReplicaRequest<R> permits ReplicaRequest.Quick, ReplicaR
     /** Asks for a page of keys and stamps. */
     record ListKeys(int partition, Ballot ballot, KeySelection selection, int limit)
             implements Scan<ReplicaResponse.KeyPage> {}
-
-    /** Asks a witness for a page of a list, without values. All partitions must belong to one lane. */
-    record ListSpan(List<PartitionBallot> ballots, KeySpan span, int limit) implements Scan<ReplicaResponse.SpanPage> {
-        @Override
-        public int partition() {
-            return ballots.get(0).partition();
-        }
-    }
 
     /** Asks for a page of whole rows, starting at the key {@code from}. */
     record ReadRange(int partition, Ballot ballot, Bytes from, int limit)

@@ -75,8 +75,6 @@ public sealed interface ReplicaResponse {
         }
     }
 
-    record SpanPage(ReplicaStorage.ListPage page) implements ReplicaResponse {}
-
     record RowPage(List<Row.Entry> rows, boolean hasMore) implements ReplicaResponse, RowPageOrUnreadable {
         /** A page ends once its values reach this size. */
         public static final int MAX_BYTES = 256 << 10;

@@ -43,6 +43,11 @@ public interface ReplicaStorage {
         return read(partition, List.of(key)).map(rows -> rows.get(0).map(Row::stamp));
     }
 
+    /** Whether recent reads have waited for a disk. Safety does not depend on the answer. */
+    default boolean hasSlowReads() {
+        return false;
+    }
+
     /**
      * Returns the XOR of the {@link io.trivet.core.data.RowDigest}s of the first rows, starting at a key. If it meets
      * an unreadable row, it returns a digest that no healthy replica has, and the range may end early.
@@ -78,9 +83,10 @@ public interface ReplicaStorage {
      * cutoff, are included, because only the leader may decide that a key has expired. A key with an intent is
      * {@linkplain ListedKey#doubtful doubtful}, with or without a value. The delimiter is ignored.
      *
+     * @param witnessed the page also has the keys of these partitions, but without their values
      * @param valueBytes the page ends once its values reach this size; 0 lists no values
      */
-    Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes);
+    Future<ListPage> list(List<Integer> partitions, List<Integer> witnessed, KeySpan span, int limit, long valueBytes);
 
     /** Like {@link #list} without values, but with the sizes of histories, all expired values and all tombstones. */
     Future<ListPage> listRows(int partition, KeySpan span, int limit);
@@ -149,6 +155,20 @@ public interface ReplicaStorage {
 
         public Bytes lastKey() {
             return items.get(items.size() - 1).key();
+        }
+
+        /** Returns the last key if more follow. */
+        public Optional<Bytes> end() {
+            return hasMore ? Optional.of(lastKey()) : Optional.empty();
+        }
+
+        /** Ends the page with the item that reaches this size. */
+        public ListPage withinBytes(long maxBytes) {
+            int count = 0;
+            for (long bytes = 0; count < items.size() && (count == 0 || bytes < maxBytes); count++) {
+                bytes += items.get(count).bytes();
+            }
+            return count == items.size() ? this : new ListPage(items.subList(0, count), true);
         }
     }
 

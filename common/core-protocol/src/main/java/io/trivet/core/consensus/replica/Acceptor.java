@@ -218,8 +218,13 @@ public final class Acceptor {
     }
 
     /** A removed replica has no rows, so it would support a leader that has lost one (rule load-with-a-witness). */
-    Optional<ReplicaResponse> refusal(Ballot ballot) {
-        if (hasPromised(ballot) && (wasRemoved() || awaitsWipe())) {
+    boolean hasItsRows() {
+        boolean isInNewestEpoch = state.promised().epoch() >= newestEpoch();
+        return (isInNewestEpoch || !wasRemoved() && !awaitsWipe()) && conflictingKey.isEmpty();
+    }
+
+    private Optional<ReplicaResponse> refusal(Ballot ballot) {
+        if (hasPromised(ballot) && !hasItsRows()) {
             return Optional.of(new ReplicaResponse.WrongEpoch(state.config()));
         }
         return hasPromised(ballot) ? Optional.empty() : Optional.of(new ReplicaResponse.Refused(state.promised()));

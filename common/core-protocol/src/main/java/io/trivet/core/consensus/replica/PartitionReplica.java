@@ -64,8 +64,8 @@ final class PartitionReplica {
         return acceptor.hasPromised(ballot);
     }
 
-    boolean answersQueries(Ballot ballot) {
-        return acceptor.refusal(ballot).isEmpty();
+    Ballot usablePromise() {
+        return acceptor.hasItsRows() ? acceptor.promise() : Ballot.NONE;
     }
 
     /** A candidate counts as a busy leader. Otherwise each slow election would be overtaken by the next voter's. */

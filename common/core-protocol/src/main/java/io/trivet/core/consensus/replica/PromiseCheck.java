@@ -41,6 +41,7 @@ public record PromiseCheck(
                 return Future.succeededFuture(found);
             }
             // A worker that is restarted without a refill must keep these promises, and have its rows compared.
+            // That also covers a lost wipe. Wiping again could delete rows that have counted for a quorum.
             return Future.join(lost.keySet().stream()
                             .map(p -> storage.commit(Write.damage(p, lost.get(p))))
                             .toList())

@@ -12,9 +12,11 @@ import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -27,7 +29,7 @@ public final class StallDetectingStorage implements ReplicaStorage {
         /** Called once, on the first failure. The lane must discard its state, reconnect and recover. */
         void onLost(Throwable cause);
 
-        /** No pending commit, or no pending read of keys, has completed for too long. The lane should resign. */
+        /** The oldest pending commit, or the oldest pending read of keys, takes too long. The lane should resign. */
         void onStalled();
 
         /** The storage answers again after a stall. The lane may lead again. */
@@ -108,6 +110,11 @@ public final class StallDetectingStorage implements ReplicaStorage {
     }
 
     @Override
+    public boolean hasSlowReads() {
+        return storage.hasSlowReads();
+    }
+
+    @Override
     public Future<ReplicaResponse.RangeDigest> digest(int partition, Bytes from, int limit) {
         return reportFailure(storage.digest(partition, from, limit));
     }
@@ -143,8 +150,9 @@ public final class StallDetectingStorage implements ReplicaStorage {
     }
 
     @Override
-    public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
-        return reportFailure(storage.list(partitions, span, limit, valueBytes));
+    public Future<ListPage> list(
+            List<Integer> partitions, List<Integer> witnessed, KeySpan span, int limit, long valueBytes) {
+        return reportFailure(storage.list(partitions, witnessed, span, limit, valueBytes));
     }
 
     @Override
@@ -168,10 +176,13 @@ public final class StallDetectingStorage implements ReplicaStorage {
         });
     }
 
-    /** Watches the pending calls of one kind. */
+    /**
+     * Watches the pending calls of one kind. Only the end of the oldest call counts as progress, because reads use
+     * several connections, and the others keep answering while one hangs.
+     */
     private final class Progress {
         private final SilenceTimer timer;
-        private int pending;
+        private final Set<Object> pending = new LinkedHashSet<>();
         private long changes;
         private boolean timing;
         private boolean stalled;
@@ -181,19 +192,25 @@ public final class StallDetectingStorage implements ReplicaStorage {
         }
 
         <T> Future<T> watch(Supplier<Future<T>> call) {
-            if (pending++ == 0) {
+            if (pending.isEmpty()) {
                 changes++;
             }
+            Object ticket = new Object();
+            pending.add(ticket);
             startTimer();
             return reportFailure(call.get()).onComplete(result -> {
                 if (result.succeeded() || result.cause() instanceof UnreadableRowException) {
-                    onCompleted();
+                    onCompleted(ticket);
                 }
             });
         }
 
-        private void onCompleted() {
-            pending--;
+        private void onCompleted(Object ticket) {
+            boolean wasOldest = pending.iterator().next() == ticket;
+            pending.remove(ticket);
+            if (!wasOldest) {
+                return;
+            }
             changes++;
             startTimer();
             if (stalled) {
@@ -206,7 +223,7 @@ public final class StallDetectingStorage implements ReplicaStorage {
 
         /** The timer outlives the calls, because a busy lane would otherwise start and cancel it for each of them. */
         private void startTimer() {
-            if (!timing && pending > 0) {
+            if (!timing && !pending.isEmpty()) {
                 timing = true;
                 timer.start();
             }
@@ -214,7 +231,7 @@ public final class StallDetectingStorage implements ReplicaStorage {
 
         private void onSilence() {
             timing = false;
-            if (pending > 0 && !lost) {
+            if (!pending.isEmpty() && !lost) {
                 boolean known = isStalled();
                 stalled = true;
                 if (!known) {

@@ -51,8 +51,6 @@ public final class WriteObservers {
         }
     }
 
-    WriteObservers() {}
-
     public void add(Observer observer) {
         observers = new ArrayList<>(observers);
         observers.add(observer);
@@ -61,6 +59,10 @@ public final class WriteObservers {
     public void remove(Observer observer) {
         observers = new ArrayList<>(observers);
         observers.remove(observer);
+    }
+
+    public boolean isEmpty() {
+        return observers.isEmpty();
     }
 
     public boolean contains(Observer observer) {

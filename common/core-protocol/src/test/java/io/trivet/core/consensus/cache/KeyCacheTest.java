@@ -152,9 +152,18 @@ class KeyCacheTest {
     void noKeyIsLoadedWhileTooManyBytesCannotBeEvicted() {
         learn("a", 101, false);
         assertEquals(Optional.of(LimitName.CACHED_VALUES), cache.makeRoomFor(Bytes.utf8("b")));
-        assertFalse(lane.cacheBudget().tryReserve(1));
+        assertFalse(lane.cacheBudget().tryReserve(1, false));
         ChosenRow stored = cache.get(Bytes.utf8("a")).chosenRow();
         stored.restore(stored.row(), true);
-        assertTrue(lane.cacheBudget().tryReserve(1));
+        assertTrue(lane.cacheBudget().tryReserve(1, false));
+    }
+
+    @Test
+    void keysThatEndIntentsLoadOneAtATimeIntoAFullCache() {
+        learn("a", 101, false);
+        assertTrue(lane.cacheBudget().tryReserve(1, true));
+        assertFalse(lane.cacheBudget().tryReserve(1, true));
+        lane.cacheBudget().release(1);
+        assertTrue(lane.cacheBudget().tryReserve(1, true));
     }
 }

@@ -237,8 +237,9 @@ public final class ConsensusFixtures {
         }
 
         @Override
-        public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
-            return later(storage.list(partitions, span, limit, valueBytes));
+        public Future<ListPage> list(
+                List<Integer> partitions, List<Integer> witnessed, KeySpan span, int limit, long valueBytes) {
+            return later(storage.list(partitions, witnessed, span, limit, valueBytes));
         }
 
         @Override

@@ -34,15 +34,15 @@ class FullMemoryTest {
         send("large", new Action.Put(Bytes.utf8("v".repeat(LARGE_BYTES)), "text/plain", Action.NO_TTL));
         cluster.replica().resign("the test empties the cache");
         cluster.replica().tryToLead(ThreeReplicas.P);
-        assertTrue(memory.tryReserve(LIMIT + 1));
+        assertTrue(memory.tryReserve(LIMIT + 1, false));
     }
 
     @AfterEach
     void noMemoryHasLeaked() {
         cluster.replica().close("the test has ended");
-        assertTrue(memory.tryReserve(LIMIT));
-        assertTrue(memory.tryReserve(1), "too little was released");
-        assertFalse(memory.tryReserve(1), "too much was released");
+        assertTrue(memory.tryReserve(LIMIT, false));
+        assertTrue(memory.tryReserve(1, false), "too little was released");
+        assertFalse(memory.tryReserve(1, false), "too much was released");
     }
 
     @Test

@@ -147,24 +147,29 @@ public final class InMemoryRows {
                 .toList();
     }
 
-    public ReplicaStorage.ListPage list(List<Integer> numbers, KeySpan span, int limit, long valueBytes) {
+    public ReplicaStorage.ListPage list(
+            List<Integer> led, List<Integer> witnessed, KeySpan span, int limit, long valueBytes) {
+        List<Integer> numbers = Stream.concat(led.stream(), witnessed.stream()).toList();
         List<ListedKey> all = numbers.stream()
-                .flatMap(partition -> entries(partition).stream())
-                .filter(entry -> span.contains(entry.key()))
-                .filter(entry -> !isLeftOut(entry.row().state(), span))
-                .sorted(Comparator.comparing(Row.Entry::key, span.order()))
-                .flatMap(entry -> entry.row().state().intent().isPresent()
-                        ? Stream.of(ListedKey.doubtful(entry.key()))
-                        : span.itemOf(entry.key(), entry.row(), valueBytes > 0).stream())
+                .flatMap(partition -> listed(partition, span, valueBytes > 0 && led.contains(partition)))
+                .sorted(Comparator.comparing(ListedKey::key, span.order()))
                 .toList();
         int count = 0;
         for (long bytes = 0; count < Math.min(limit, all.size()) && (valueBytes == 0 || bytes < valueBytes); count++) {
-            for (int partition : numbers) {
-                requireReadable(partition, all.get(count).key());
-            }
-            bytes += all.get(count).size() + all.get(count).shared().length();
+            ListedKey item = all.get(count);
+            numbers.forEach(partition -> requireReadable(partition, item.key()));
+            bytes += item.bytes() - item.key().length();
         }
         return new ReplicaStorage.ListPage(all.subList(0, count), count < all.size());
+    }
+
+    private Stream<ListedKey> listed(int partition, KeySpan span, boolean withValues) {
+        return entries(partition).stream()
+                .filter(entry -> span.contains(entry.key()))
+                .filter(entry -> !isLeftOut(entry.row().state(), span))
+                .flatMap(entry -> entry.row().state().intent().isPresent()
+                        ? Stream.of(ListedKey.doubtful(entry.key()))
+                        : span.itemOf(entry.key(), entry.row(), withValues).stream());
     }
 
     public ReplicaStorage.ListPage listRows(int partition, KeySpan span, int limit) {

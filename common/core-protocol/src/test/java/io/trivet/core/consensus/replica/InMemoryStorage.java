@@ -66,8 +66,9 @@ public final class InMemoryStorage implements ReplicaStorage {
     }
 
     @Override
-    public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
-        return Future.succeededFuture(rows.list(partitions, span, limit, valueBytes));
+    public Future<ListPage> list(
+            List<Integer> partitions, List<Integer> witnessed, KeySpan span, int limit, long valueBytes) {
+        return Future.succeededFuture(rows).map(all -> all.list(partitions, witnessed, span, limit, valueBytes));
     }
 
     @Override

@@ -103,7 +103,7 @@ class LeaderSelfCheckTest {
     @Test
     void aFailedSelfCheckFailsEveryTest() {
         answerEarly(PUT, firstWrite);
-        assertThrows(AssertionError.class, () -> new SelfCheckFailures().afterEach(null));
+        assertThrows(AssertionError.class, () -> SelfCheckFailures.assertNone(false));
     }
 
     @Test

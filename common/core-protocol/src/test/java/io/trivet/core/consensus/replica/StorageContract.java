@@ -124,7 +124,7 @@ public abstract class StorageContract {
                             ListedKey.of(plain.key(), plain.row(), valueBytes > 0).stream())
                     .toList();
             for (KeySpan span : List.of(all, all.andDeletedKeys())) {
-                ReplicaStorage.ListPage page = await(store().list(List.of(P, P + 1), span, 9, valueBytes));
+                ReplicaStorage.ListPage page = await(store().list(List.of(P, P + 1), List.of(), span, 9, valueBytes));
                 assertEquals(expected, page.items());
             }
         }

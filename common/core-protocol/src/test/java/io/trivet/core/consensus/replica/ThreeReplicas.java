@@ -38,6 +38,7 @@ final class ThreeReplicas {
     final List<Promise<ReplicaResponse>> pendingResponses = new ArrayList<>();
     final List<RowDamage> damage = new ArrayList<>();
     boolean othersAreSilent;
+    boolean readsAreSlow;
 
     void open(int preferredLeader) {
         openWithoutMap();
@@ -77,6 +78,11 @@ final class ThreeReplicas {
             @Override
             public Future<ReplicaResponse> send(int worker, ReplicaRequest<?> request) {
                 return ThreeReplicas.this.send(self, worker, request);
+            }
+
+            @Override
+            public boolean hasSlowReads() {
+                return readsAreSlow;
             }
         };
         return ConsensusFixtures.environment(
