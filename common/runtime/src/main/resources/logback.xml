@@ -22,4 +22,7 @@
   <root level="INFO">
     <appender-ref ref="console"/>
   </root>
+
+  <!-- This variable can name a file with further appenders and loggers. -->
+  <include optional="true" file="${LOGBACK_INCLUDE:-/nonexistent}"/>
 </configuration>

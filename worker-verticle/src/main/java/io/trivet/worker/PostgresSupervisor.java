@@ -38,8 +38,6 @@ final class PostgresSupervisor {
     private static final long MAX_PAUSE_SECONDS = 60;
     private static final long RECENT_MINUTES = 10;
     private static final int MAX_CRASHES_ON_BAD_DATA = 3;
-    private static final int CONNECTIONS_PER_LANE = 8;
-    private static final int SPARE_CONNECTIONS = 12;
     private static final long SPARE_BYTES = 256 << 20;
     private static final String DAMAGED_SUFFIX = "-damaged";
 
@@ -70,7 +68,7 @@ final class PostgresSupervisor {
         this.memory = worker.memory().total();
         this.settings = Map.of(
                 "max_connections",
-                Integer.toString(CONNECTIONS_PER_LANE * worker.lanes() + SPARE_CONNECTIONS),
+                Integer.toString(PostgresSizes.maxConnections(worker.lanes())),
                 "fsync",
                 worker.store().database().allowDataLoss() ? "off" : "on");
         metrics.gauge(

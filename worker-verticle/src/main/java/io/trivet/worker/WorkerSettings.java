@@ -4,6 +4,7 @@ import io.trivet.core.backup.BackupRequestHandler;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.link.LinkSettings;
 import io.trivet.core.watch.WatchFeed;
+import io.trivet.memory.PostgresSizes;
 import io.trivet.postgres.OwnPostgres;
 import io.trivet.server.ServerSettings;
 import io.trivet.settings.Configuration;
@@ -88,14 +89,15 @@ public record WorkerSettings(
             "STORAGE_THREADS",
             SettingType.integer(1, 64),
             "1",
-            "The number of event loops that serve partitions, each with four PostgreSQL connections. If there"
-                    + " are several, they also serve HTTP. Use one for every two cores of this worker.");
+            "The number of event loops that serve partitions, each with " + PostgresSizes.LANE_CONNECTIONS
+                    + " PostgreSQL connections. If there are several, they also serve HTTP."
+                    + " Use one for every two cores of this worker.");
     private static final Setting<Duration> STALL_LIMIT = Setting.of(
             "STALL_LIMIT",
             SettingType.DURATION.where(
                     time -> time.toMillis() >= 50 && time.toMillis() <= 10_000, "a duration from 50ms to 10s"),
             "300ms",
-            "If PostgreSQL answers no write or no read for this long, other workers become leaders."
+            "If PostgreSQL leaves a write or a read unanswered for this long, other workers become leaders."
                     + " The limit grows by itself while most workers are slow. Raise it if single disks often pause.");
     private static final Setting<Optional<Long>> WORKER_CACHE_SIZE = Setting.optional(
             "WORKER_CACHE_SIZE",

@@ -27,7 +27,6 @@ record DataDirectory(Path home) {
             "listen_addresses", PostgresAccess.HOST,
             "unix_socket_directories", "",
             "shared_buffers", "128MB",
-            "max_connections", "50",
             "max_wal_size", "1GB",
             "min_wal_size", "32MB",
             "max_wal_senders", "0",

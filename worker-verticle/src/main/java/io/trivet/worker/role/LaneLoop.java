@@ -5,8 +5,11 @@ import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.listing.LaneKeyListing;
 import io.trivet.core.quota.counting.LaneQuotas;
+import io.trivet.core.routing.Gateway;
+import io.trivet.core.routing.LeaderSearch;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.node.ClusterNode;
+import io.trivet.node.RpcLeaderClient;
 import io.trivet.scheduler.NodeLoop;
 import io.trivet.transport.message.EventBusAddresses;
 import io.trivet.transport.rpc.MessageBatch;
@@ -34,6 +37,7 @@ public final class LaneLoop {
     private LaneEnvironment environment;
     private Lane lane;
     private LaneRpcHandler handler;
+    private RpcLeaderClient otherLanes;
     private boolean stopped;
 
     LaneLoop(
@@ -67,6 +71,7 @@ public final class LaneLoop {
                 lane,
                 new LaneKeyListing(
                         lane::replicas,
+                        () -> otherLanes,
                         loop,
                         node.limits(),
                         environment.tuning().consensus()),
@@ -83,7 +88,10 @@ public final class LaneLoop {
                 node.membership().openEndpoint(EventBusAddresses.laneEndpoint(index), loop, this::senderState, handler);
         replicaClient.setEndpoint(endpoint);
         // This gateway resolves intents. It is apart from the clients' gateway, so that their load cannot shut it out.
-        lane.setStepClient(node.openGateway(loop, endpoint)::sendStep);
+        Gateway gateway = node.openGateway(loop, endpoint);
+        lane.setStepClient(gateway::sendStep);
+        otherLanes =
+                new RpcLeaderClient(endpoint, node.view(), node.membership().directory(), new LeaderSearch(gateway));
         repeat(REPORT_INTERVAL_MILLIS, () -> statusListener.accept(status()));
         repeat(PROBE_INTERVAL_MILLIS, lane::probe);
         return endpoint;

@@ -102,7 +102,7 @@ public final class WorkerState {
         leaving = value;
     }
 
-    PartitionReport leadershipReport(Impairments impairments, WorkerSet foundSlow, WorkerSet foundBehind) {
+    PartitionReport leadershipReport(Impairments impairments, WorkerSet foundSlow) {
         Map<Integer, Ballot> leaderships = new TreeMap<>();
         Map<Integer, Integer> synced = new TreeMap<>();
         laneStatuses.forEach(status -> {
@@ -110,7 +110,7 @@ public final class WorkerState {
             synced.putAll(status.syncedEpochs());
         });
         return new PartitionReport(
-                leaderships, synced, verifiedPartitions(), missedKeys(), impairments, foundSlow, foundBehind);
+                leaderships, synced, verifiedPartitions(), missedKeys(), impairments, foundSlow, foundBehind());
     }
 
     // The methods below are safe to call from any thread.

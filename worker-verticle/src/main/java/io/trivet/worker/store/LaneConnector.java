@@ -1,12 +1,14 @@
 package io.trivet.worker.store;
 
 import io.trivet.core.data.DatabaseLineage;
+import io.trivet.memory.PostgresSizes;
 import io.trivet.worker.store.connection.OldSessionTerminator;
 import io.trivet.worker.store.connection.PostgresConnections;
 import io.trivet.worker.store.connection.PostgresServerCheck;
 import io.trivet.worker.store.connection.PromotedDatabaseCheck;
 import io.trivet.worker.store.connection.StoreContext;
 import io.trivet.worker.store.connection.StoreException;
+import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
 import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.PreparedStatement;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
  * Connects a lane to its database. Safety depends on the order of these steps:
@@ -62,7 +65,7 @@ final class LaneConnector {
             boolean locked,
             List<PgConnection> connections,
             Map<String, PreparedStatement> commits,
-            Map<String, PreparedStatement> reads,
+            List<Map<String, PreparedStatement>> reads,
             Map<String, PreparedStatement> lists,
             Map<String, PreparedStatement> scans,
             Map<Integer, AcceptorStateTable.PartitionState> acceptorStates) {}
@@ -95,8 +98,9 @@ final class LaneConnector {
 
     private Future<Connected> prepare(PgConnection commits, Fence fence, boolean locked) {
         Future<Map<String, PreparedStatement>> forCommits = PostgresConnections.prepare(commits, COMMIT_STATEMENTS);
-        Future<Map<String, PreparedStatement>> forReads =
-                openForQueries(OldSessionTerminator.readLabel(lane), StoreQueries.READ_STATEMENTS);
+        CompositeFuture forReads = Future.join(IntStream.range(0, PostgresSizes.READ_CONNECTIONS)
+                .mapToObj(each -> openForQueries(OldSessionTerminator.readLabel(lane), StoreQueries.READ_STATEMENTS))
+                .toList());
         Future<Map<String, PreparedStatement>> forLists =
                 openForQueries(OldSessionTerminator.listLabel(lane), StoreQueries.listStatements(lanes));
         Future<Map<String, PreparedStatement>> forScans =
@@ -110,7 +114,7 @@ final class LaneConnector {
                         locked,
                         List.copyOf(opened),
                         forCommits.result(),
-                        forReads.result(),
+                        forReads.list(),
                         forLists.result(),
                         forScans.result(),
                         acceptorStates.get(0)));

@@ -47,6 +47,9 @@ final class ListIndex {
             create index concurrently rows_by_key_unused on rows ((partition %% %d), key, partition)
             with (deduplicate_items = off) where partition + 1 > 0""";
 
+    /** Statistics for the index's expression would make each analysis of the table read 30,000 pages. */
+    private static final String NO_STATISTICS = "alter index rows_by_key_unused alter column 1 set statistics 0";
+
     private final StoreContext context;
     private final int lanes;
     private long nextBuildAt = Long.MIN_VALUE;
@@ -87,8 +90,8 @@ final class ListIndex {
     private Future<Void> build() {
         LOG.info("Building the index for lists. Lists are slower until it is ready.");
         String rename = "alter index rows_by_key_unused rename to " + name(lanes);
-        List<String> steps =
-                List.of(WAIT_LONG, DROP_UNUSED, DISCARD_OTHER, DROP_UNUSED, CREATE.formatted(lanes), rename);
+        List<String> steps = List.of(
+                WAIT_LONG, DROP_UNUSED, DISCARD_OTHER, DROP_UNUSED, CREATE.formatted(lanes), NO_STATISTICS, rename);
         return PostgresConnections.open(context, LABEL, 1)
                 .compose(connection -> run(connection, steps)
                         .recover(cause ->

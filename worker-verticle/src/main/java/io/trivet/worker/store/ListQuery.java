@@ -7,16 +7,19 @@ import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowDigest;
+import io.trivet.core.listing.KeyListing;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.Tuple;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Lists pages of keys across several partitions, in key order and optionally with values. It skips tombstones,
@@ -36,12 +39,18 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
     /** A statement may return this many rows even if its first page is shorter. */
     private static final int SHARED_ROWS = 256;
 
-    private static final int MANY_KEYS_PER_PARTITION = 4;
+    // Looking a column up by its name is slow.
+    private static final int DIGEST = 3;
+    private static final int SIZE = 4;
+    private static final int BYTES_BEFORE = 5;
+    private static final int SURPLUS = 6;
+    private static final int SPAN = 8;
+    private static final int HISTORY_BYTES = 9;
 
     /** A lateral join returns its rows in the order of the spans, so the statement needs no sort. */
     private static final String SQL = Fence.READ_GUARD + """
             select l.key, case when l.bytes_before < $9 then l.state end,
-              case when $8 and l.bytes_before < $9 then l.value end,
+              case when l.bytes_before < $9 then l.value end,
               l.digest, l.size, l.bytes_before, l.surplus, l.partition, l.span, l.history_bytes, %1$s as served
             from f left join lateral (
               select r.*, s.span, sum(r.bytes) over (rows unbounded preceding) - r.bytes as bytes_before
@@ -51,14 +60,17 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
 
     private static final String HAS_INTENT = "r.due_at = " + KeyState.INTENT_DUE_AT;
 
+    private static final String HAS_VALUE = "($8::bool[])[r.partition + 1]";
+
     private static final String COLUMNS = """
-            case when $10 and %s then null else %s end as state, case when $8 then %s end as digest,
-            octet_length(value) as size, case when $8 then value end as value,
-            case when $8 then coalesce(octet_length(value), 0) else 0 end
-              + case when %s then octet_length(state) else 0 end as bytes,
-            case when $11 then %s else 0 end as history_bytes
+            case when $10 and %1$s then null else %3$s end as state, case when %2$s then %4$s end as digest,
+            octet_length(value) as size, case when %2$s then value end as value,
+            case when %2$s then coalesce(octet_length(value), 0) else 0 end
+              + case when %5$s then octet_length(state) else 0 end as bytes,
+            case when $11 then %6$s else 0 end as history_bytes
             """.formatted(
                     HAS_INTENT,
+                    HAS_VALUE,
                     StateColumn.PLAIN_STATE,
                     StateColumn.PLAIN_DIGEST,
                     RowColumns.IS_SHARED,
@@ -82,39 +94,35 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
             order by r.key %1$s""";
 
     /**
-     * The index only names the keys, so even a damaged index shows no row that a read would not find. That makes each
-     * tombstone costly. After many of them, the span ends with a surplus key, and is not served.
+     * Reads the rows straight from the index, because a witness notices its damage. The array $3 has the generation of
+     * each wanted partition. After many other rows, the span ends with a surplus key, and is not served.
      */
     private static final String BY_INDEX = """
-            select i.*, r.* from (
-              select e.*, row_number() over (rows unbounded preceding) > 4 * $6::bigint + 200 as surplus from (
-                select distinct e.key, e.partition from rows e
-                where %5$s and e.key >= s.low and e.key < s.high and e.partition + 0 = any ($3::int[])
-                order by e.key %1$s, e.partition %1$s limit 4 * $6::bigint + 201
-              ) e
-            ) i left join lateral (select fill from partitions where partition = i.partition offset 0) p on true
-              left join lateral (select %2$s from rows r where %3$s and %4$s limit 1) r on true
-            where r.bytes is not null or i.surplus""";
+            select r.partition, r.key, %2$s, r.surplus from (
+              select r.*, row_number() over (rows unbounded preceding) > 4 * $6::bigint + 200 as surplus from (
+                select partition, fill, key, due_at, digest, state, value from rows e
+                where %5$s and %3$s order by e.key %1$s limit 4 * $6::bigint + 201
+              ) r
+            ) r
+            where r.surplus or r.fill = ($3::int[])[r.partition + 1] and %4$s""";
 
     /** Descends the primary key once for each partition. */
     static ListQuery byPartition(boolean reverse) {
-        String rows = BY_PARTITION.formatted(
-                reverse ? "desc" : "asc", COLUMNS, rowsWith("r.key >= s.low and r.key < s.high"), IS_LISTED);
+        String keys = RowColumns.rechecked(
+                "r.partition = i.partition and r.fill = coalesce(p.fill, 0) and r.key >= s.low and r.key < s.high");
+        String rows = BY_PARTITION.formatted(reverse ? "desc" : "asc", COLUMNS, keys, IS_LISTED);
         return new ListQuery(SQL.formatted("true", rows, SHARED_ROWS), false);
     }
 
     /** Scans the {@link ListIndex} once. Without the index, each page is {@link #UNSERVED}. */
     static ListQuery byIndex(boolean reverse, int lanes) {
-        String rows = BY_INDEX.formatted(
-                reverse ? "desc" : "asc", COLUMNS, rowsWith("r.key = i.key"), IS_LISTED, ListIndex.inLane(lanes));
+        String keys = RowColumns.rechecked("e.key >= s.low and e.key < s.high");
+        String rows = BY_INDEX.formatted(reverse ? "desc" : "asc", COLUMNS, keys, IS_LISTED, ListIndex.inLane(lanes));
         return new ListQuery(SQL.formatted("(select " + ListIndex.exists(lanes) + ")", rows, SHARED_ROWS), true);
     }
 
-    private static String rowsWith(String keys) {
-        return RowColumns.rechecked("r.partition = i.partition and r.fill = coalesce(p.fill, 0) and " + keys);
-    }
-
     /**
+     * @param led only these of the partitions are listed with values
      * @param partitionLimit a page {@link #byPartition} ends early if one partition has more of its keys than this
      * @param valueBytes the page ends once its values reach this size; 0 lists no values
      * @param forLeader also lists the keys that only a leader can judge. These are keys with an intent, which are
@@ -122,12 +130,33 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
      */
     record Request(
             List<Integer> partitions,
+            List<Integer> led,
             KeySpan span,
             int limit,
             int partitionLimit,
             long valueBytes,
             long expiryCutoff,
-            boolean forLeader) {
+            boolean forLeader,
+            IntUnaryOperator generationOf) {
+
+        /** The index of the array is the partition. An unwanted partition has no generation. */
+        Integer[] generations() {
+            Integer[] generations = new Integer[arrayLength()];
+            Arrays.fill(generations, -1);
+            partitions.forEach(partition -> generations[partition] = generationOf.applyAsInt(partition));
+            return generations;
+        }
+
+        Boolean[] wantsValues() {
+            Boolean[] wanted = new Boolean[arrayLength()];
+            Arrays.fill(wanted, false);
+            led.forEach(partition -> wanted[partition] = withValues());
+            return wanted;
+        }
+
+        private int arrayLength() {
+            return partitions.isEmpty() ? 0 : Collections.max(partitions) + 1;
+        }
 
         boolean withValues() {
             return valueBytes > 0;
@@ -137,14 +166,16 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
             return withValues() ? valueBytes : PostgresStore.MAX_LIST_BYTES;
         }
 
-        /** If each partition has several keys of a page, the primary key alone finds them faster. */
-        boolean continuesLargeList() {
-            return !span.after().isEmpty() && limit >= MANY_KEYS_PER_PARTITION * partitions.size();
+        /** The primary key has these keys in order too. Only small lists gain from sharing a statement of the index. */
+        boolean isLargeListOfOnePartition() {
+            return partitions.size() == 1
+                    && (limit > KeyListing.SMALL_KEYS || !span.after().isEmpty());
         }
 
         boolean isSimilarTo(Request other) {
             return limit == other.limit
                     && valueBytes == other.valueBytes
+                    && led.equals(other.led)
                     && forLeader == other.forLeader
                     && (expiryCutoff == EVERY_ROW) == (other.expiryCutoff == EVERY_ROW)
                     && span.reverse() == other.span.reverse()
@@ -158,15 +189,21 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
                     && partitionLimit < limit
                     && page.items().size() < limit
                     && !(withValues()
-                            && page.items().stream().mapToLong(ListedKey::size).sum() >= valueBytes);
+                            && page.items().stream().mapToLong(ListedKey::bytes).sum() >= valueBytes);
         }
 
         Request only(int partition) {
-            return new Request(List.of(partition), span, limit, partitionLimit, valueBytes, expiryCutoff, forLeader);
+            return with(List.of(partition), partitionLimit);
         }
 
         Request withoutPartitionLimit() {
-            return new Request(partitions, span, limit, limit, valueBytes, expiryCutoff, forLeader);
+            return with(partitions, limit);
+        }
+
+        private Request with(List<Integer> some, int keysOfEach) {
+            List<Integer> someLed = led.stream().filter(some::contains).toList();
+            return new Request(
+                    some, someLed, span, limit, keysOfEach, valueBytes, expiryCutoff, forLeader, generationOf);
         }
     }
 
@@ -176,7 +213,7 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
         List<KeySpan> spans =
                 requests.stream().filter(first::isSimilarTo).map(Request::span).toList();
         parameters
-                .addValue(first.partitions.toArray(Integer[]::new))
+                .addValue(usesIndex ? first.generations() : first.partitions.toArray(Integer[]::new))
                 .addValue(spans.stream()
                         .map(KeySpan::from)
                         .map(RowColumns::buffer)
@@ -185,7 +222,7 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
                         spans.stream().map(KeySpan::to).map(RowColumns::buffer).toArray(Buffer[]::new))
                 .addValue(first.limit + 1L)
                 .addValue(first.expiryCutoff)
-                .addValue(first.withValues())
+                .addValue(first.wantsValues())
                 .addValue(first.maxBytes())
                 .addValue(first.forLeader)
                 .addValue(first.span.withDeleted());
@@ -216,33 +253,41 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
     private Optional<ListPage> takePage(Request request, int span, Deque<Row> rows, boolean truncated) {
         List<ListedKey> items = new ArrayList<>();
         boolean hasMore = false;
-        while (!rows.isEmpty() && rows.peek().getLong("span") == span) {
+        while (!rows.isEmpty() && rows.peek().getLong(SPAN) == span) {
             Row row = rows.remove();
-            boolean surplus = row.getBoolean("surplus");
-            if (surplus && usesIndex) {
+            boolean surplus = row.getBoolean(SURPLUS);
+            if (usesIndex && (surplus || isOutOfOrder(row, items, request.span))) {
                 return Optional.of(UNSERVED);
             }
-            hasMore |= surplus || items.size() == request.limit || row.getLong("bytes_before") >= request.maxBytes();
+            hasMore |= surplus || items.size() == request.limit || row.getLong(BYTES_BEFORE) >= request.maxBytes();
             if (!hasMore) {
-                items.add(item(row, request.withValues()));
+                items.add(item(row));
             }
         }
         boolean shortened = hasMore ? span > 1 && items.size() < request.limit : truncated && rows.isEmpty();
         return shortened ? Optional.empty() : Optional.of(new ListPage(items, hasMore));
     }
 
-    private static ListedKey item(Row row, boolean withValue) {
+    /** After a lost page, an entry of the index may lead to the row of another key. */
+    private static boolean isOutOfOrder(Row row, List<ListedKey> earlier, KeySpan span) {
+        return !earlier.isEmpty()
+                && span.order().compare(earlier.get(earlier.size() - 1).key(), RowColumns.bytes(row, 0)) >= 0;
+    }
+
+    private static ListedKey item(Row row) {
         Bytes key = RowColumns.bytes(row, 0);
         if (row.getValue(1) == null) {
             return ListedKey.doubtful(key);
         }
+        boolean withValue = row.getValue(DIGEST) != null;
         KeyState state = RowColumns.decodableRow(row, 1)
-                .filter(stored -> !withValue || RowDigest.of(key, stored, RowColumns.DIGEST_SEED) == row.getLong(3))
+                .filter(stored ->
+                        !withValue || RowDigest.of(key, stored, RowColumns.DIGEST_SEED) == row.getLong(DIGEST))
                 .orElseThrow(() -> new UnreadableRowException(row.getInteger("partition"), key))
                 .state();
-        ListedKey item = row.getValue("size") == null
+        ListedKey item = row.getValue(SIZE) == null
                 ? ListedKey.deleted(key, state)
-                : ListedKey.of(key, state, row.getInteger("size"), withValue);
-        return item.withHistoryBytes(row.getInteger("history_bytes"));
+                : ListedKey.of(key, state, row.getInteger(SIZE), withValue);
+        return item.withHistoryBytes(row.getInteger(HISTORY_BYTES));
     }
 }

@@ -89,6 +89,10 @@ final class QueryQueue<Q, A> {
         });
     }
 
+    int size() {
+        return inFlight.size() + continuations.size() + waiting.size();
+    }
+
     private boolean hasWaiting() {
         return !continuations.isEmpty() || !waiting.isEmpty();
     }

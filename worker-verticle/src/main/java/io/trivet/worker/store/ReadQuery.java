@@ -19,7 +19,7 @@ import java.util.Optional;
  * would scan all rows for each key.
  */
 final class ReadQuery implements FencedQuery<ReadQuery.Request, ReadQuery.Found> {
-    private static final int NEVER_DEFERRED_KEYS = 8;
+    private static final int NEVER_DEFERRED_KEYS = 4;
     private static final int LARGE_BYTES = 32 << 10;
     /** The column {@code state} holds the value of an intent. */
     private static final String IS_SENT = "i.whole and (i.at <= " + NEVER_DEFERRED_KEYS
@@ -27,13 +27,20 @@ final class ReadQuery implements FencedQuery<ReadQuery.Request, ReadQuery.Found>
 
     private static final String SQL = Fence.READ_GUARD + """
             select i.at, case when %1$s then r.state end, case when %1$s then r.value end,
-              r.digest, r.ballot, r.step, r.due_at, r.writer
+              r.digest, r.ballot, r.step, r.due_at, r.writer,
+              date_part('epoch', clock_timestamp() - transaction_timestamp()) as seconds
             from f cross join unnest($3::int[], $4::bytea[], $5::boolean[]) with ordinality
                 as i(partition, key, whole, at)
               left join partitions p on p.partition = i.partition
               left join lateral (
                 select r.state, r.value, r.digest, r.ballot, r.step, r.due_at, %3$s as writer from %2$s offset 0
               ) r on true""";
+
+    /** Makes the recent sums mostly reflect the last twenty queries. */
+    private static final double DECAY = 0.95;
+
+    private double recentSeconds;
+    private double recentReads = 1;
 
     /** @param whole false if the stamp is enough */
     record Request(int partition, Bytes key, boolean whole) {}
@@ -80,14 +87,23 @@ final class ReadQuery implements FencedQuery<ReadQuery.Request, ReadQuery.Found>
     @Override
     public List<Found> results(List<Request> requests, RowSet<Row> rows) {
         List<Found> results = new ArrayList<>(Collections.nCopies(requests.size(), Found.NOTHING));
+        double seconds = 0;
         for (Row row : rows) {
+            seconds = row.getDouble(8);
             if (row.getValue(3) != null) {
                 int at = row.getInteger(0) - 1;
                 Found found = found(requests.get(at).key, row);
                 results.set(at, results.get(at).stamp.isEmpty() ? found : found.and(results.get(at)));
             }
         }
+        recentSeconds = DECAY * recentSeconds + seconds;
+        recentReads = DECAY * recentReads + requests.size();
         return results;
+    }
+
+    /** PostgreSQL measures this time, because a busy event loop would mistake its own delays for a slow disk. */
+    double millisPerRead() {
+        return 1_000 * recentSeconds / recentReads;
     }
 
     private static Found found(Bytes key, Row columns) {

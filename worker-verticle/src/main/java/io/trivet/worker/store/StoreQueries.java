@@ -28,12 +28,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Runs all queries of a store on three connections. Client operations wait for fence checks and row reads, so these
- * have the first. Lists and the moves that they wait for have the second. Background scans have the third.
+ * Runs all queries of a store. Client operations wait for fence checks and row reads, so these have connections of
+ * their own. Lists and the moves that they wait for have another one. Background scans have the last.
  */
 final class StoreQueries {
     private static final Fence.Check FENCE = new Fence.Check();
-    private static final ReadQuery READ = new ReadQuery();
     private static final ExpiryQuery EXPIRIES = new ExpiryQuery();
     private static final AcceptorStateTable.LoadQuery LOAD_STATES = new AcceptorStateTable.LoadQuery();
     private static final DigestQuery DIGEST = new DigestQuery();
@@ -43,16 +42,22 @@ final class StoreQueries {
 
     private static final String REQUIRE_ROW_DAMAGE = "select require_row_damage($1)";
 
-    static final List<String> READ_STATEMENTS = List.of(FENCE.sql(), READ.sql(), READ.carefulSql());
+    static final List<String> READ_STATEMENTS =
+            List.of(FENCE.sql(), new ReadQuery().sql(), new ReadQuery().carefulSql());
 
     private static final int UNBATCHED = 1;
-    private static final int MAX_KEYS_PER_READ = 256;
+    private static final int MAX_KEYS_PER_READ = 64;
     private static final int MAX_LISTS_PER_QUERY = 64;
     private static final int MAX_PIPELINED_PAGES = 12;
     private static final int MAX_LIST_DELAY_MILLIS = 2;
 
     /** A load waits for the reads of two workers, so longer delays would leave both idle. */
     private static final int MAX_READ_DELAY_MILLIS = 1;
+
+    /** A queue with less work than this takes further reads, because each additional query costs CPU time. */
+    private static final double SHORT_QUEUE_MILLIS = 12;
+
+    private static final double SLOW_READ_MILLIS = 0.5;
 
     /** Each row of a page may come from another place of a slow disk. */
     private static final int SCAN_TIMEOUT_FACTOR = 6;
@@ -62,8 +67,9 @@ final class StoreQueries {
     private final PreparedStatement requireRowDamage;
     private final Consumer<StoreException> onFailure;
     private final List<QueryQueue<?, ?>> queues = new ArrayList<>();
+    private final ReadQuery readQuery = new ReadQuery();
     private final QueryQueue<Integer, Integer> fenceChecks;
-    private final QueryQueue<ReadQuery.Request, ReadQuery.Found> reads;
+    private final List<QueryQueue<ReadQuery.Request, ReadQuery.Found>> reads;
     private final QueryQueue<ExpiryQuery.Request, List<ReplicaStorage.KeyExpiry>> expiries;
     private final QueryQueue<ListQuery.Request, Optional<ListPage>> listsByIndex;
     private final QueryQueue<ListQuery.Request, Optional<ListPage>> listsByPartition;
@@ -86,11 +92,15 @@ final class StoreQueries {
         this.unreadable = unreadable;
         this.requireRowDamage = connected.lists().get(REQUIRE_ROW_DAMAGE);
         this.onFailure = onFailure;
-        FencedQuery.Executor reader = new FencedQuery.Executor(connected.reads(), connected.fence());
+        List<FencedQuery.Executor> readers = connected.reads().stream()
+                .map(statements -> new FencedQuery.Executor(statements, connected.fence()))
+                .toList();
         FencedQuery.Executor lister = new FencedQuery.Executor(connected.lists(), connected.fence());
         FencedQuery.Executor scanner = new FencedQuery.Executor(connected.scans(), connected.fence());
-        fenceChecks = queue(reader.of(FENCE), Integer.MAX_VALUE, 1);
-        reads = queue(reader.of(READ), MAX_KEYS_PER_READ, 1, MAX_READ_DELAY_MILLIS);
+        fenceChecks = queue(readers.get(0).of(FENCE), Integer.MAX_VALUE, 1);
+        reads = readers.stream()
+                .map(reader -> queue(reader.of(readQuery), MAX_KEYS_PER_READ, 1, MAX_READ_DELAY_MILLIS))
+                .toList();
         expiries = scanQueue(one -> lister.of(EXPIRIES)
                 .apply(one)
                 .recover(cause -> confineDamage(one.get(0).partition(), cause)));
@@ -206,20 +216,36 @@ final class StoreQueries {
         return fenceChecks.submit(FencedQuery.NO_ARGUMENT).mapEmpty();
     }
 
-    Future<Optional<Row>> read(int partition, Bytes key) {
-        ReadQuery.Request request = new ReadQuery.Request(partition, key, true);
-        return reads.submit(request).compose(found -> readIfDeferred(request, found));
+    boolean hasSlowReads() {
+        return readQuery.millisPerRead() > SLOW_READ_MILLIS;
     }
 
-    private Future<Optional<Row>> readIfDeferred(ReadQuery.Request request, ReadQuery.Found found) {
+    /** Returns the first queue that is short, or else the shortest. So a fast disk mostly needs only the first. */
+    private QueryQueue<ReadQuery.Request, ReadQuery.Found> readQueue() {
+        QueryQueue<ReadQuery.Request, ReadQuery.Found> chosen = reads.get(0);
+        for (int i = 1; i < reads.size() && chosen.size() * readQuery.millisPerRead() > SHORT_QUEUE_MILLIS; i++) {
+            chosen = reads.get(i).size() < chosen.size() ? reads.get(i) : chosen;
+        }
+        return chosen;
+    }
+
+    Future<Optional<Row>> read(int partition, Bytes key) {
+        ReadQuery.Request request = new ReadQuery.Request(partition, key, true);
+        QueryQueue<ReadQuery.Request, ReadQuery.Found> queue = readQueue();
+        return queue.submit(request).compose(found -> readIfDeferred(queue, request, found));
+    }
+
+    /** The read stays in its queue, because a wait behind the newer reads of another queue could look like a stall. */
+    private Future<Optional<Row>> readIfDeferred(
+            QueryQueue<ReadQuery.Request, ReadQuery.Found> queue, ReadQuery.Request request, ReadQuery.Found found) {
         return readableStamp(request, found).isPresent() && found.row().isEmpty()
-                ? reads.submitContinuation(request).compose(next -> readIfDeferred(request, next))
+                ? queue.submitContinuation(request).compose(next -> readIfDeferred(queue, request, next))
                 : Future.succeededFuture(found.row());
     }
 
     Future<Optional<RowStamp>> readStamp(int partition, Bytes key) {
         ReadQuery.Request request = new ReadQuery.Request(partition, key, false);
-        return reads.submit(request).map(found -> readableStamp(request, found));
+        return readQueue().submit(request).map(found -> readableStamp(request, found));
     }
 
     private Optional<RowStamp> readableStamp(ReadQuery.Request request, ReadQuery.Found found) {
@@ -245,7 +271,7 @@ final class StoreQueries {
 
     /** Falls back to the primary key if the index is of no use, or after damage in any list of the statement. */
     Future<ListPage> list(ListQuery.Request request) {
-        if (request.continuesLargeList()) {
+        if (request.isLargeListOfOnePartition()) {
             return listByPartition(request);
         }
         return listsByIndex

@@ -81,6 +81,7 @@ public final class WorkerDatabase {
         StoreSettings.Database settings = context.settings().database();
         return PostgresServerCheck.requireSafe(connection, settings)
                 .onSuccess(checked -> warn(checked.unsafeSettings()))
+                .compose(checked -> PostgresServerCheck.requireConnections(connection, lanes))
                 .compose(checked -> PostgresServerCheck.warnWithoutChecksums(connection))
                 .compose(checked -> DatabaseSchema.createSchemaIfMissing(connection, settings.schema()))
                 // A release that does not fit must not end the sessions of a running worker.

@@ -136,7 +136,7 @@ final class WorkerStateTest {
                         Impairments.NONE,
                         WorkerSet.empty(),
                         WorkerSet.empty()),
-                workerState.leadershipReport(Impairments.NONE, WorkerSet.empty(), WorkerSet.empty()));
+                workerState.leadershipReport(Impairments.NONE, WorkerSet.empty()));
         assertEquals(Set.of(0, 1), workerState.ledPartitions());
     }
 

@@ -227,6 +227,11 @@ class DamagedDatabaseIT {
         assertEquals(
                 List.of(),
                 await(store.list(List.of(P), Bytes.utf8("b"), Bytes.EMPTY, 10)).items());
+        List<String> listed = await(store.list(List.of(P), Bytes.EMPTY, Bytes.EMPTY, 20)).items().stream()
+                .map(item -> item.key().text())
+                .toList();
+        assertEquals(listed.stream().sorted().toList(), listed, "a key may occur twice, but not out of order");
+        assertTrue(listed.containsAll(List.of("00", "04", "a", "c", "e")), listed::toString);
         await(store.commit(Write.removal(P, Bytes.utf8("d"), stamp(1, 5))));
         assertEquals(RowStatus.STORED, put(row("b", 6)));
 
@@ -268,7 +273,7 @@ class DamagedDatabaseIT {
 
         assertDamaged(worker.connect().read(P, List.of(Bytes.utf8("a"))));
         assertDamaged(worker.connect().digest(P, Bytes.EMPTY, 10));
-        assertDamaged(worker.connect().list(List.of(P), Bytes.EMPTY, Bytes.EMPTY, 10));
+        assertDamaged(worker.connect().list(List.of(P), Bytes.EMPTY, Bytes.EMPTY, 1_000));
         assertDamaged(worker.connect().commit(write(P, row("a", 6))));
     }
 

@@ -72,7 +72,7 @@ record EventLoopStore(StoreTestLoop loop, PostgresStore store) implements Replic
     }
 
     Future<ListPage> list(List<Integer> partitions, Bytes prefix, Bytes after, int limit) {
-        return list(partitions, KeySpan.of(prefix, after), limit, 0);
+        return list(partitions, List.of(), KeySpan.of(prefix, after), limit, 0);
     }
 
     @Override
@@ -81,8 +81,9 @@ record EventLoopStore(StoreTestLoop loop, PostgresStore store) implements Replic
     }
 
     @Override
-    public Future<ListPage> list(List<Integer> partitions, KeySpan span, int limit, long valueBytes) {
-        return loop.onLoop(() -> store.list(partitions, span, limit, valueBytes));
+    public Future<ListPage> list(
+            List<Integer> partitions, List<Integer> witnessed, KeySpan span, int limit, long valueBytes) {
+        return loop.onLoop(() -> store.list(partitions, witnessed, span, limit, valueBytes));
     }
 
     Future<ListPage> listUnexpired(List<Integer> partitions, Bytes after, int limit, boolean values) {

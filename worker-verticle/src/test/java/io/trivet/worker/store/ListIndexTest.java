@@ -4,11 +4,14 @@ import static io.trivet.core.data.TestRows.entry;
 import static io.trivet.core.data.TestRows.write;
 import static io.trivet.fixture.Waits.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.worker.store.connection.StoreSettings;
 import io.vertx.pgclient.PgConnection;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -62,6 +65,17 @@ class ListIndexTest {
 
         assertEquals(2, countKeys(store), "without the index");
         assertEquals(2, countKeys(database.start().withListIndex().connect()), "with a new index");
+    }
+
+    /** PostgreSQL reads up to one page for each row of its sample. */
+    @Test
+    void theIndexKeepsAnAnalysisSmall(TestDatabase database) {
+        database.start().withListIndex();
+        database.sql("insert into rows select 0, 0, 1, 1, 1, 0, null, int4send(n), '' from generate_series(1, 2000) n");
+        List<String> messages = new CopyOnWriteArrayList<>();
+        PgConnection session = database.session(Map.of()).noticeHandler(notice -> messages.add(notice.getMessage()));
+        database.sql(session, "analyze verbose rows");
+        assertTrue(messages.toString().contains(" 1500 rows in sample"), messages.toString());
     }
 
     @Test

@@ -11,7 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
+import io.trivet.core.consensus.protocol.ReplicaStorage.Write;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeySpan;
@@ -80,6 +82,21 @@ class ListQueryTest {
     }
 
     @Test
+    void listsTheWitnessedPartitionsWithoutValuesAndWithoutClearedRows() {
+        store(0, entry("b", 1, 1, "led"));
+        store(1, entry("a", 1, 1, "v".repeat(1_000)), entry("c", 1, 1, "v"));
+        store(2, entry("cleared", 1, 1, "v"));
+        await(store.commit(Write.acceptorState(2, AcceptorState.INITIAL, true)));
+        store(3, entry("elsewhere", 1, 1, "v"));
+
+        ListPage page = await(store.list(List.of(0), List.of(2, 1), KeySpan.of(Bytes.EMPTY, Bytes.EMPTY), 10, 100));
+        assertEquals(List.of("a", "b", "c"), keys(page));
+        assertEquals(
+                List.of(Optional.empty(), Optional.of(Bytes.utf8("led")), Optional.empty()),
+                page.items().stream().map(ListedKey::value).toList());
+    }
+
+    @Test
     void listsKeysWhoseHistoryIsDueAndDeletedKeysOnlyOnRequest() {
         RowStamp stamp = TestRows.stamp(1, 1);
         KeyState deleted = new KeyState(
@@ -91,8 +108,8 @@ class ListQueryTest {
         store(1, TestRows.tombstone("gone", 1, 1), entry("plain", 1, 1, "v"));
         KeySpan all = KeySpan.of(Bytes.EMPTY, Bytes.EMPTY);
 
-        assertEquals(List.of("kept", "plain"), keys(await(store.list(ALL, all, 10, 1_000))));
-        ListPage withDeleted = await(store.list(ALL, all.andDeletedKeys(), 10, 1_000));
+        assertEquals(List.of("kept", "plain"), keys(await(store.list(ALL, List.of(), all, 10, 1_000))));
+        ListPage withDeleted = await(store.list(ALL, List.of(), all.andDeletedKeys(), 10, 1_000));
         assertEquals(List.of("deleted", "kept", "plain"), keys(withDeleted));
         assertTrue(withDeleted.items().get(0).isDeleted());
         int bytes =
@@ -155,7 +172,7 @@ class ListQueryTest {
             List<Integer> partitions = i % 13 == 0 ? List.of(1) : ALL;
             int limit = i % 3 == 0 ? 4 : 100;
             int bytes = i % 2 * 2_000;
-            lists.add(() -> store.list(partitions, span, limit, bytes));
+            lists.add(() -> store.list(partitions, List.of(), span, limit, bytes));
         }
 
         List<ListPage> together =
@@ -179,9 +196,12 @@ class ListQueryTest {
         KeySpan span =
                 new KeySpan(Bytes.EMPTY, Bytes.utf8("b"), Bytes.utf8("e"), true, Bytes.EMPTY, Bytes.EMPTY, false, 0);
 
-        assertEquals(List.of("d", "c"), keys(await(store.list(ALL, span, 2, 0))));
-        assertEquals(List.of("d"), keys(await(store.list(ALL, span, 2, 1))), "the bytes count from the highest key");
-        assertEquals(List.of("b"), keys(await(store.list(ALL, span.afterKey(Bytes.utf8("c")), 2, 0))));
+        assertEquals(List.of("d", "c"), keys(await(store.list(ALL, List.of(), span, 2, 0))));
+        assertEquals(
+                List.of("d"),
+                keys(await(store.list(ALL, List.of(), span, 2, 1))),
+                "the bytes count from the highest key");
+        assertEquals(List.of("b"), keys(await(store.list(ALL, List.of(), span.afterKey(Bytes.utf8("c")), 2, 0))));
     }
 
     @Test
@@ -219,7 +239,7 @@ class ListQueryTest {
         await(store.commit(ReplicaStorage.Write.acceptorState(1, TestRows.promised(1), true)));
         assertEquals(List.of("just", "kept", "later"), keys(list("", "", 10)), "includes recently expired keys");
         KeySpan unexpired = KeySpan.of(Bytes.EMPTY, Bytes.EMPTY).withExpiryCutoff(now - 1);
-        assertEquals(List.of("kept", "later"), keys(await(store.list(ALL, unexpired, 10, 0))));
+        assertEquals(List.of("kept", "later"), keys(await(store.list(ALL, List.of(), unexpired, 10, 0))));
         assertEquals(List.of("kept", "later"), keys(await(store.listUnexpired(ALL, Bytes.EMPTY, 10, false))));
     }
 
@@ -241,7 +261,7 @@ class ListQueryTest {
     void countsTheFurtherVersionsOfSharedKeys() {
         Bytes versions = Bytes.utf8("v".repeat(600_000));
         List.of("a", "b", "c").forEach(key -> store(0, shared(key, KeyState.NEVER, versions)));
-        ListPage page = await(store.list(ALL, KeySpan.of(Bytes.EMPTY, Bytes.EMPTY), 10, 500_000));
+        ListPage page = await(store.list(ALL, List.of(), KeySpan.of(Bytes.EMPTY, Bytes.EMPTY), 10, 500_000));
         assertEquals(
                 List.of(versions), page.items().stream().map(ListedKey::shared).toList());
         assertTrue(page.hasMore());

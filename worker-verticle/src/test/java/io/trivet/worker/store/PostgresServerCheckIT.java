@@ -51,6 +51,16 @@ class PostgresServerCheckIT {
         await(database.start(1, trusting).connect().checkFence());
     }
 
+    /** The server has PostgreSQL's default of 100 connections, of which 3 are reserved. */
+    @Test
+    void rejectsAServerWithTooFewConnections() {
+        EventLoopStore running = database.start(6, StoreSettings.DEFAULT).connect();
+        StoreException failure = StoreTestLoop.failure(database.starting(7, StoreSettings.DEFAULT));
+        assertEquals(Kind.UNSUPPORTED, failure.kind());
+        assertTrue(failure.getMessage().contains("Raise max_connections by at least 3"), failure.getMessage());
+        await(running.checkFence());
+    }
+
     @ParameterizedTest
     @CsvSource({"local", "remote_write"})
     void aLosslessFailoverNeedsCommitsThatWaitForTheStandby(String level) {

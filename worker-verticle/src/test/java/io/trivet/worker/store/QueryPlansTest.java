@@ -93,7 +93,9 @@ class QueryPlansTest {
         for (boolean backwards : List.of(false, true)) {
             String plan =
                     plan(session, database, ListQuery.byIndex(backwards, 1).sql());
-            assertTrue(plan.contains("Index Only Scan") && !plan.contains("Sort") && !plan.contains("Aggregate"), plan);
+            assertTrue(
+                    plan.contains("using rows_by_key_1") && !plan.contains("Sort") && !plan.contains("Aggregate"),
+                    plan);
         }
     }
 

@@ -21,6 +21,9 @@ public record ScaleBenchmark(ScaleOptions options, Terminal terminal, Cancellati
             if (options.includes(Part.KEYS) || options.includes(Part.RESTART) || options.includes(Part.MOVES)) {
                 inNewDirectory(context -> new KeyGrowth(options, context, figures).run());
             }
+            if (options.includes(Part.DISK)) {
+                inNewDirectory(context -> new SlowDisk(options, context, figures).run());
+            }
             if (options.includes(Part.MACHINES)) {
                 new MachineGrowth(options, figures).run(this::inNewDirectory);
             }

@@ -20,14 +20,16 @@ import picocli.CommandLine.Option;
         usageHelpWidth = 100,
         description = """
         Measures how the speed changes with more keys and with more machines, beside etcd. Prints each figure as it is \
-        measured, and finally the ratios between them. Without options, this takes about 90 minutes.
+        measured, and finally the ratios between them. Without options, this takes about 100 minutes.
         """,
-        footer = "%nThe part machines must run as root, because it limits the CPU time with cgroups.")
+        footer = "%nThe part machines must run as root, because it limits the CPU time with cgroups."
+                + " The part disk needs Linux with glibc, and gcc.")
 public final class ScaleOptions {
     enum Part {
         KEYS,
         RESTART,
         MOVES,
+        DISK,
         MACHINES,
         COST
     }
@@ -37,6 +39,7 @@ public final class ScaleOptions {
             keys: loading, pages, puts and gets for each key count;
             restart: the CPU time after a restart, for each key count;
             moves: a refill under load, and a new worker, with all keys;
+            disk: all keys beyond the memory, with and without 0.5 ms for each read;
             machines: 3 and 9 workers, and etcd with 3 and 5 nodes;
             cost: CPU time and messages of each operation, for each --workers.""")
     private Set<Part> only = new LinkedHashSet<>();

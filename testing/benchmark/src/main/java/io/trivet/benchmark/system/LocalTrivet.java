@@ -26,14 +26,17 @@ public final class LocalTrivet extends TrivetSystem {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final Path dataDirectory;
+    private final List<String> environment;
 
-    private LocalTrivet(BenchmarkContext context, int port, int workers) {
+    private LocalTrivet(BenchmarkContext context, int port, int workers, List<String> environment) {
         super(context, port, workers);
+        this.environment = environment;
         this.dataDirectory = context.directory().resolve("trivet-" + port);
     }
 
-    public static LocalTrivet start(BenchmarkContext context, int port, int workers) {
-        LocalTrivet trivet = new LocalTrivet(context, port, workers);
+    /** @param environment further variables of all processes, as {@code NAME=VALUE} */
+    public static LocalTrivet start(BenchmarkContext context, int port, int workers, String... environment) {
+        LocalTrivet trivet = new LocalTrivet(context, port, workers, List.of(environment));
         try {
             trivet.runLocal("-d", "--port", Integer.toString(port), "--workers", Integer.toString(workers));
             return trivet;
@@ -49,7 +52,9 @@ public final class LocalTrivet extends TrivetSystem {
     }
 
     private void runLocal(Cancellation cancellation, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(Checkout.LOCAL_SCRIPT));
+        List<String> command = new ArrayList<>(List.of("env"));
+        command.addAll(environment);
+        command.add(Checkout.LOCAL_SCRIPT);
         command.addAll(List.of(arguments));
         command.addAll(List.of("--data", dataDirectory.toString()));
         ExternalTool.run(cancellation, TIMEOUT, command);
@@ -68,6 +73,16 @@ public final class LocalTrivet extends TrivetSystem {
                 .iterator()
                 .next()
                 .getLong(0);
+    }
+
+    /** Returns patterns that match the files of each worker's table {@code rows}, and of its indexes. */
+    public List<String> rowFilePatterns() {
+        String query = "select pg_relation_filepath(oid) from pg_class where starts_with(relname, 'rows')";
+        return eachWorker(this::server).stream()
+                .flatMap(server ->
+                        context.await("Finding files", TIMEOUT, context.query(server.access(), query)).stream()
+                                .map(file -> server.home() + "/data/" + file.getString(0) + "*"))
+                .toList();
     }
 
     /** Returns whether the controller sees all partitions in place and fully replicated. */

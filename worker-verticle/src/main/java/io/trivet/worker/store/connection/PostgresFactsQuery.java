@@ -27,8 +27,7 @@ public final class PostgresFactsQuery {
               current_setting('zero_damaged_pages') as zero_damaged_pages,
               current_setting('data_checksums')::bool as checksums,
               current_setting('autovacuum')::bool and current_setting('track_counts')::bool as autovacuum,
-              current_setting('max_connections')::int
-                - current_setting('superuser_reserved_connections')::int as max_connections,
+              <usable> as max_connections,
               (select sum(numbackends)::int from pg_stat_database) as connections,
               (select coalesce(checksum_failures, 0) from pg_stat_database
                 where datname = current_database()) as checksum_failures,
@@ -53,7 +52,8 @@ public final class PostgresFactsQuery {
               where later_writes is not null
               order by holders.later_writes desc, since
               limit 1
-            ) oldest on true""".replace("<label>", OldSessionTerminator.LABEL_PREFIX);
+            ) oldest on true""".replace("<label>", OldSessionTerminator.LABEL_PREFIX)
+            .replace("<usable>", PostgresServerCheck.USABLE_CONNECTIONS);
 
     private PostgresFactsQuery() {}
 

@@ -1,5 +1,6 @@
 package io.trivet.worker.store.connection;
 
+import io.trivet.memory.PostgresSizes;
 import io.trivet.postgres.OwnPostgres;
 import io.trivet.worker.store.connection.StoreException.Kind;
 import io.vertx.core.Future;
@@ -16,6 +17,9 @@ public final class PostgresServerCheck {
 
     /** Marks the sessions of a process with {@code DATA_DIR}, which locks the database before it changes anything. */
     static final String LOCK_HOLDER_SETTING = "trivet.lock_holder";
+
+    static final String USABLE_CONNECTIONS =
+            "current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int";
 
     private static final int OLDEST = 14;
     private static final int NEWEST_TESTED = 18;
@@ -113,6 +117,20 @@ public final class PostgresServerCheck {
             unsafeSettings.add("synchronous_commit is " + level + ", but POSTGRES_LOSSLESS_FAILOVER needs 'on'");
         }
         return unsafeSettings;
+    }
+
+    public static Future<Void> requireConnections(PgConnection connection, int lanes) {
+        return connection.query("select " + USABLE_CONNECTIONS).execute().map(found -> {
+            int missing = PostgresSizes.neededConnections(lanes)
+                    - found.iterator().next().getInteger(0);
+            if (missing > 0) {
+                throw new StoreException(
+                        Kind.UNSUPPORTED,
+                        "PostgreSQL allows too few connections for STORAGE_THREADS=" + lanes + ". Nothing was changed."
+                                + " Raise max_connections by at least " + missing);
+            }
+            return null;
+        });
     }
 
     public static Future<Void> warnWithoutChecksums(PgConnection connection) {
