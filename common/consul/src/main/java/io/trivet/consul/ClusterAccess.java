@@ -239,7 +239,7 @@ final class ClusterAccess {
                 millisLeft(),
                 Optional.empty(),
                 caller.timeline(),
-                caller.user().name());
+                caller.author());
         requireOneTransaction(request.weight());
         return keys.calls().run(caller, request).map(result -> TransactionResponses.requireCommitted(request, result));
     }

@@ -2,12 +2,12 @@ package io.trivet.consul;
 
 import io.trivet.api.impl.KeyHash;
 import io.trivet.auth.Privilege;
-import io.trivet.auth.User;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
+import io.trivet.http.server.Caller;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.vertx.core.json.JsonObject;
@@ -123,21 +123,25 @@ record ConsulSession(ListedKey stored, JsonObject fields) {
     }
 
     /** An operator with fewer keys could otherwise delete other keys, by ending their session. */
-    boolean isUsableBy(User user) {
-        return user.name().equals(fields.getString(OWNER)) || user.has(Privilege.ADMIN);
+    boolean isUsableBy(Caller caller) {
+        return isOwnedBy(caller) || caller.identity().users().stream().anyMatch(user -> user.has(Privilege.ADMIN));
     }
 
-    void requireUsableBy(User user) {
-        if (!isUsableBy(user)) {
+    /** Any user of a person counts, because a session is created before its keys are known. */
+    private boolean isOwnedBy(Caller caller) {
+        return caller.identity().users().stream().anyMatch(user -> user.name().equals(fields.getString(OWNER)));
+    }
+
+    void requireUsableBy(Caller caller) {
+        if (!isUsableBy(caller)) {
             throw new ProblemException(
                     ProblemType.KEY_NOT_ALLOWED, "Another user owns the session. Nothing was changed.");
         }
     }
 
     /** An operator needs the owner to find the sessions that a removed user has left. */
-    JsonObject toListedJson(User reader) {
-        String owner = fields.getString(OWNER);
-        return owner.equals(reader.name()) ? toJson() : toJson().put(OWNER, owner);
+    JsonObject toListedJson(Caller reader) {
+        return isOwnedBy(reader) ? toJson() : toJson().put(OWNER, fields.getString(OWNER));
     }
 
     JsonObject toJson() {

@@ -1,12 +1,12 @@
 package io.trivet.consul;
 
-import io.trivet.auth.User;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
 import io.trivet.http.HttpApi;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
+import io.trivet.http.server.Caller;
 import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.service.RequestFieldParser;
@@ -67,7 +67,7 @@ record SessionEndpoints(HttpApi.Services services) {
                 return Future.succeededFuture(found);
             }
             ConsulSession session = found.get();
-            session.requireUsableBy(request.caller().user());
+            session.requireUsableBy(request.caller());
             return cluster.write(session.stored().key(), write.apply(session), session.whileLive())
                     .map(reply -> reply.map(written -> session));
         });
@@ -84,14 +84,13 @@ record SessionEndpoints(HttpApi.Services services) {
     }
 
     private Future<JsonArrayStream.Part> listPage(ApiRequest request, Bytes after) {
-        User user = request.caller().user();
         ClusterAccess cluster = admit(request);
         return cluster.page(SessionLookup.RECORDS, after, true)
                 .compose(page -> new SessionLookup(cluster)
-                        .findAllLive(page.items(), user)
+                        .findAllLive(page.items(), request.caller())
                         .map(live -> {
                             List<JsonObject> json = live.stream()
-                                    .map(session -> session.toListedJson(user))
+                                    .map(session -> session.toListedJson(request.caller()))
                                     .toList();
                             return new JsonArrayStream.Part(
                                     Json.encodeToBuffer(json).getBytes(), ClusterAccess.nextOf(page));
@@ -100,8 +99,9 @@ record SessionEndpoints(HttpApi.Services services) {
 
     /** Sessions are for users who may write at least one key. */
     private ClusterAccess admit(ApiRequest request) {
-        List<Bytes> writable = request.caller().user().write().prefixes();
-        request.caller().require(writable.isEmpty() ? Bytes.EMPTY : writable.get(0), new Action.Delete());
+        Caller caller = request.caller().prefer(user -> !user.write().prefixes().isEmpty());
+        List<Bytes> writable = caller.user().write().prefixes();
+        caller.require(writable.isEmpty() ? Bytes.EMPTY : writable.get(0), new Action.Delete());
         return new ClusterAccess(services, request);
     }
 

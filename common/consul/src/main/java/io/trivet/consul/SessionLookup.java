@@ -1,12 +1,12 @@
 package io.trivet.consul;
 
-import io.trivet.auth.User;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
+import io.trivet.http.server.Caller;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -80,9 +80,9 @@ final class SessionLookup {
         return load(ConsulSession.keyOf(id)).map(loaded -> live(id));
     }
 
-    Future<List<ConsulSession>> findAllLive(List<ListedKey> records, User user) {
+    Future<List<ConsulSession>> findAllLive(List<ListedKey> records, Caller caller) {
         List<ListedKey> usable = records.stream()
-                .filter(item -> ConsulSession.of(item).isUsableBy(user))
+                .filter(item -> ConsulSession.of(item).isUsableBy(caller))
                 .toList();
         return FutureSequence.forEachInBatches(usable, item -> add(Optional.of(item)))
                 .map(added -> allLive());

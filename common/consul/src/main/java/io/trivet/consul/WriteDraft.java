@@ -1,6 +1,5 @@
 package io.trivet.consul;
 
-import io.trivet.auth.User;
 import io.trivet.consul.ConsulOperation.Verb;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.data.Bytes;
@@ -12,6 +11,7 @@ import io.trivet.core.data.Precondition.Match.Tags;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.transaction.TransactionRequest.Item;
+import io.trivet.http.server.Caller;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ final class WriteDraft {
     private static final Precondition.Match NEEDS_HOME = new Tags(List.of(RowStamp.NONE));
 
     private final SessionLookup sessions;
-    private final User user;
+    private final Caller caller;
     private final Map<Bytes, ListedKey> stored = new HashMap<>();
     private final Map<Bytes, ConsulEntry> entries = new HashMap<>();
     private final Set<Bytes> changed = new HashSet<>();
@@ -50,9 +50,9 @@ final class WriteDraft {
     /** @param errors the reason for each failed operation, by its position. With any error, nothing was changed. */
     record Result(List<ConsulEntry> entries, Map<Integer, String> errors) {}
 
-    private WriteDraft(List<ConsulOperation> operations, List<ListedKey> read, SessionLookup sessions, User user) {
+    private WriteDraft(List<ConsulOperation> operations, List<ListedKey> read, SessionLookup sessions, Caller caller) {
         this.sessions = sessions;
-        this.user = user;
+        this.caller = caller;
         for (ListedKey item : read) {
             stored.put(item.key(), item);
             sessions.visible(item).ifPresent(entry -> entries.put(item.key(), entry));
@@ -63,15 +63,15 @@ final class WriteDraft {
         }
     }
 
-    static Future<Result> run(List<ConsulOperation> operations, ClusterAccess cluster, User user) {
+    static Future<Result> run(List<ConsulOperation> operations, ClusterAccess cluster, Caller caller) {
         List<ConsulOperation> locks =
                 operations.stream().filter(each -> each.verb() == Verb.LOCK).toList();
-        return requireUnshared(locks, cluster).compose(allowed -> attempt(operations, locks, cluster, user));
+        return requireUnshared(locks, cluster).compose(allowed -> attempt(operations, locks, cluster, caller));
     }
 
     /** Starts again only if a key or a session has changed since the read. Nothing was written then. */
     private static Future<Result> attempt(
-            List<ConsulOperation> operations, List<ConsulOperation> locks, ClusterAccess cluster, User user) {
+            List<ConsulOperation> operations, List<ConsulOperation> locks, ClusterAccess cluster, Caller caller) {
         List<String> lockers = locks.stream().map(ConsulOperation::session).toList();
         Set<Bytes> keys = new HashSet<>();
         operations.forEach(operation -> keys.add(operation.key()));
@@ -81,9 +81,9 @@ final class WriteDraft {
                 .compose(read -> FutureSequence.forEach(
                                 read, stored -> cluster.correctExpiry(stored).mapEmpty())
                         .map(read))
-                .compose(read -> new WriteDraft(operations, read, sessions, user).commit(cluster, keys))
-                .compose(result ->
-                        result.map(Future::succeededFuture).orElseGet(() -> attempt(operations, locks, cluster, user)));
+                .compose(read -> new WriteDraft(operations, read, sessions, caller).commit(cluster, keys))
+                .compose(result -> result.map(Future::succeededFuture)
+                        .orElseGet(() -> attempt(operations, locks, cluster, caller)));
     }
 
     private static Future<Void> requireUnshared(List<ConsulOperation> locks, ClusterAccess cluster) {
@@ -119,7 +119,7 @@ final class WriteDraft {
     }
 
     private Optional<String> apply(ConsulOperation operation) {
-        sessions.live(operation.session()).ifPresent(session -> session.requireUsableBy(user));
+        sessions.live(operation.session()).ifPresent(session -> session.requireUsableBy(caller));
         boolean exists = entries.containsKey(operation.key());
         ConsulEntry entry = entries.getOrDefault(operation.key(), ConsulEntry.empty(operation.key()));
         boolean hasIndex = entry.hasIndex(operation.index());
@@ -158,7 +158,7 @@ final class WriteDraft {
     private Optional<String> put(ConsulEntry next) {
         Bytes key = next.key();
         boolean expires = stored.containsKey(key) && stored.get(key).expiresAt() != KeyState.NEVER;
-        if (!next.equals(entries.get(key)) || expires || !user.read().covers(key)) {
+        if (!next.equals(entries.get(key)) || expires || !caller.user().read().covers(key)) {
             entries.put(key, next.withIndex(ConsulEntry.PENDING));
             changed.add(key);
         }

@@ -123,7 +123,7 @@ final class WriteEndpoints {
                 .map(ConsulOperation::key)
                 .toList();
         Optional<Bytes> firstKey = written.stream().min(Bytes::compareTo);
-        Supplier<Future<WriteDraft.Result>> attempts = () -> WriteDraft.run(operations, cluster, caller.user());
+        Supplier<Future<WriteDraft.Result>> attempts = () -> WriteDraft.run(operations, cluster, caller);
         Supplier<Future<WriteDraft.Result>> work = () -> services.keys()
                 .calls()
                 .withWrites(caller, operations.size(), written.stream(), cluster.millisLeft(), attempts);

@@ -4,6 +4,7 @@ import io.trivet.audit.AuditLog;
 import io.trivet.audit.AuditSettings;
 import io.trivet.auth.Authenticator;
 import io.trivet.auth.SampleUsers;
+import io.trivet.auth.TokenVerifier;
 import io.trivet.auth.UserDirectory;
 import io.trivet.consul.ConsulApi;
 import io.trivet.core.data.Bytes;
@@ -43,6 +44,7 @@ abstract class ConsulFixture {
     Path directory;
 
     volatile UserDirectory users = SampleUsers.directory(SampleUsers.ALL);
+    Optional<TokenVerifier> verifier = Optional.empty();
     HttpAuditor auditor;
     HttpTestServer server;
     int port;
@@ -67,8 +69,7 @@ abstract class ConsulFixture {
     }
 
     private void startServer(HttpApiSettings settings) {
-        Authenticator authenticator =
-                new Authenticator(Optional.empty(), Optional.of(() -> users), Optional.empty(), () -> 0);
+        Authenticator authenticator = new Authenticator(Optional.empty(), Optional.of(() -> users), verifier, () -> 0);
         server =
                 new HttpTestServer(settings, TestSettings.WATCH, authenticator, Optional.empty(), Optional.of(auditor));
 

@@ -202,7 +202,7 @@ final class ApiRoutes {
 
     private void addHistories() {
         HistoryRuleEndpoints rules = new HistoryRuleEndpoints(backend, scheduler);
-        keyAdmin(GET, "/v1/history-rules", rules::list);
+        router.add(Route.of(GET, "/v1/history-rules", Kind.ADMIN, Privilege.BACKUP, rules::list));
         keyAdmin(PUT, "/v1/history-rules", rules::keep, "prefix", "versions", "for", "timeout");
         keyAdmin(DELETE, "/v1/history-rules", rules::stop, "prefix", "timeout");
         HistoryEndpoints histories = new HistoryEndpoints(service, rules);
@@ -274,7 +274,7 @@ final class ApiRoutes {
         admin(PUT, "/v1/quotas", NO_BODY, quotas::set, "prefix", "max_bytes", "max_keys", "timeout", "map_version");
         admin(DELETE, "/v1/quotas", NO_BODY, quotas::remove, "prefix", "timeout", "map_version");
         UserEndpoints users = new UserEndpoints(backend, authenticator, commands);
-        admin(GET, "/v1/users", NO_BODY, users::show);
+        router.add(Route.of(GET, "/v1/users", Kind.ADMIN, Privilege.BACKUP, users::show));
         admin(PUT, "/v1/users", StoredUsers.MAX_BYTES, users::replace, "version", "timeout");
     }
 

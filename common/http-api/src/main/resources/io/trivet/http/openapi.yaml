@@ -1127,12 +1127,25 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [name, role, read, write, authenticated_by]
+                required: [name, role, read, write, authenticated_by, users]
                 properties:
                   name: { type: string }
                   role: { type: string, enum: [client, viewer, backup, site, operator] }
                   read: { type: array, items: { type: string } }
                   write: { type: array, items: { type: string } }
+                  users:
+                    type: array
+                    description: All your users, in the order in which they are tried. The fields above describe the first.
+                    items:
+                      type: object
+                      required: [name, role, read, write]
+                      properties:
+                        name: { type: string }
+                        role: { type: string }
+                        read: { type: array, items: { type: string } }
+                        write: { type: array, items: { type: string } }
+                  person: { type: string, description: The readable name of an OpenID Connect token's owner }
+                  subject: { type: string, description: The subject of an OpenID Connect token }
                   authenticated_by: { type: string }
                   expires_at: { type: string, format: date-time }
               example:
@@ -1140,6 +1153,7 @@ paths:
                 role: client
                 read: [shop/, prices/]
                 write: [shop/]
+                users: [{ name: shop, role: client, read: [shop/, prices/], write: [shop/] }]
                 authenticated_by: token
                 expires_at: '2030-01-31T00:00:00Z'
   /v1/routing:
@@ -1482,7 +1496,7 @@ paths:
       tags: [admin]
       operationId: getUsers
       summary: Show the users that this node knows
-      description: Needs an operator with all keys.
+      description: Needs an operator or the role `backup`, who may read all keys. Only an operator with all keys gets the hashes of the tokens.
       responses:
         '200':
           description: The users of the cluster override those of this node's file, name by name.
@@ -2568,6 +2582,13 @@ components:
         detail: { type: string, description: The cause and the next step }
         home: { type: string, description: The site that may write the key }
         home_urls: { type: array, items: { type: string } }
+        sign_in:
+          type: object
+          description: In a 401, the OpenID Connect provider at which people sign in
+          properties:
+            issuer: { type: string }
+            client_id: { type: string }
+            scope: { type: string }
         quota: { type: string, description: The prefix whose quota is full }
         limit: { type: string, description: The name of the limit that has refused the request }
         outcome:
@@ -2738,7 +2759,7 @@ components:
                 enum: [put, increment, touch, delete, expire, undo, earlier]
                 description: The value `earlier` marks the state before the first recorded change
               time: { type: string, format: date-time }
-              user: { type: string }
+              user: { type: string, description: "The user, and after a sign-in also the person, as in `shop (ann)`" }
               transaction: { $ref: '#/components/schemas/PastTransaction' }
               fencing_number: { type: integer, format: int64, description: Names the version in a revert }
               version: { $ref: '#/components/schemas/Version' }

@@ -132,6 +132,17 @@ final class ClusterUsersTest {
     }
 
     @Test
+    void theRoleBackupReadsTheUsersWithoutTheirTokens() {
+        User backup = User.of("backup", UserRole.BACKUP, Optional.empty(), Optional.empty());
+        deliver(json("ada", entry(backup)));
+
+        String shown = server.get("/v1/users", as(backup)).is(200).text();
+
+        assertTrue(shown.contains("\"backup\"") && shown.contains("\"viewer\"") && !shown.contains("sha256"), shown);
+        assertTrue(server.get("/v1/users", as(OPERATOR)).text().contains("sha256"));
+    }
+
+    @Test
     void aRetryFindsItsOwnChange() {
         deliver(json("ada"));
         put(0, json("ada")).is(204);

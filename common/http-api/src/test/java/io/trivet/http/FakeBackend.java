@@ -9,7 +9,6 @@ import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.listing.KeyListing;
 import io.trivet.core.listing.KeyListing.Page;
-import io.trivet.core.listing.LanePage;
 import io.trivet.core.listing.PageMerger;
 import io.trivet.core.routing.UnavailableException;
 import io.trivet.core.topology.WorkerSet;
@@ -41,6 +40,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     final Queue<String> answered = new ConcurrentLinkedQueue<>();
     final Map<String, LongSupplier> metrics = new ConcurrentHashMap<>();
     volatile Consumer<FinishedRequest> onFinished = request -> {};
+    volatile String lastReader = "";
     final AtomicInteger pages = new AtomicInteger();
     final Queue<Query> queries = new ConcurrentLinkedQueue<>();
     volatile boolean smallQueriesGiveUp;
@@ -120,7 +120,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
 
     private static Page page(List<ListedKey> items, Query query) {
         PageMerger merger = new PageMerger(query);
-        merger.add(new LanePage(items, false, List.of()));
+        merger.add(items, Optional.empty());
         return merger.page();
     }
 
@@ -140,6 +140,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
 
     @Override
     public Future<JsonObject> diagnose(User reader) {
+        lastReader = reader.name();
         return Future.succeededFuture(JsonObject.of("status", "ok"));
     }
 
@@ -160,6 +161,7 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
 
     @Override
     public Future<JsonObject> activity(User reader) {
+        lastReader = reader.name();
         return Future.succeededFuture(JsonObject.of("answered_by", "w1"));
     }
 

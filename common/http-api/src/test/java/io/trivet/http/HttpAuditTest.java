@@ -214,6 +214,24 @@ final class HttpAuditTest {
     }
 
     @Test
+    void theFirstUserThatAllowsTheWholeRequestIsRecorded() throws Exception {
+        TestOidcProvider provider = startProvider();
+        users = SeveralGroupsTest.USERS;
+        String ann = "Authorization: Bearer " + provider.sign(provider.claims("ann", "wide", "ads", "shop"));
+
+        server.put("/v1/kv/shop/a", "", ann);
+        server.put("/v1/kv/ads/a", "", ann);
+        server.call("POST", "/v1/batch", """
+                {"operations": [{"op": "delete", "key": "ads/a"}, {"op": "delete", "key": "wide/a"}]}
+                """, ann);
+        awaitLine("wide/a");
+
+        assertEquals(
+                List.of("ads ann ads/a", "shop ann shop/a", "wide ann ads/a", "wide ann wide/a"),
+                lines(file, "user subject key").stream().sorted().toList());
+    }
+
+    @Test
     void rejectedRequestsOfAUserDisplaceNoWrite() throws Exception {
         TestOidcProvider provider = startProvider();
         String ada = "Authorization: Bearer " + provider.sign(provider.claims("ada", "sales"));

@@ -83,7 +83,7 @@ final class RoutePermissionsTest {
             ADMIN_OF_KEY DELETE /v1/history/{key}
             ADMIN_OF_KEY PUT /v1/history-rules?prefix={key}
             ADMIN_OF_KEY DELETE /v1/history-rules?prefix={key}
-            ANY_OPERATOR GET /v1/history-rules
+            ANY_BACKUP GET /v1/history-rules
             READ GET /v1/watch?prefix={key}
             READ_ALL GET /v1/watch
             READ GET /kv/{key}
@@ -119,7 +119,7 @@ final class RoutePermissionsTest {
             ADMIN GET /v1/report
             ADMIN PUT /v1/quotas?prefix={key}&max_keys=1
             ADMIN DELETE /v1/quotas?prefix={key}
-            ADMIN GET /v1/users
+            BACKUP_ALL GET /v1/users
             ADMIN PUT /v1/users?version=0 {"users":[],"removed":[]}
             ADMIN POST /v1/workers/{id}/drain
             ADMIN POST /v1/workers/{id}/undrain
@@ -160,6 +160,7 @@ final class RoutePermissionsTest {
         LINK("limited operator site", "limited operator site"),
         READ_ALL("auditor operator backup", "auditor operator backup"),
         BACKUP("limited operator backup", "operator backup"),
+        ANY_BACKUP("limited operator backup", "limited operator backup"),
         BACKUP_ALL("operator backup", "operator backup"),
         WRITE("client writer limited operator", "operator"),
         READ_WRITE("client limited operator", "operator");

@@ -13,14 +13,10 @@ import java.util.Optional;
  *
  * @param token the bearer token of one operator
  * @param off allows a node without users to listen beyond loopback
- * @param ignoredClientToken whether {@code TRIVET_TOKEN} is set, perhaps in the belief that it protects the node
+ * @param ignoredClientToken whether a client's token is set, perhaps in the belief that it protects the node
  */
 public record AuthSettings(
-        Optional<String> token,
-        Optional<Path> usersFile,
-        Optional<OidcSettings> oidc,
-        boolean off,
-        boolean ignoredClientToken) {
+        Optional<String> token, Optional<Path> usersFile, OidcSettings oidc, boolean off, boolean ignoredClientToken) {
 
     /** Applies beyond loopback, because wrong tokens have no rate limit. */
     static final int MIN_TOKEN_CHARS = 16;
@@ -41,10 +37,11 @@ public record AuthSettings(
             "Lets a node without any token or user serve HTTP beyond loopback. Everyone is then an operator.");
 
     private static final SettingGroup.Rule OIDC_HAS_USERS = new SettingGroup.Rule(
-            List.of(OidcSettings.OIDC_ISSUER, USERS_FILE),
-            settings -> settings.get(OidcSettings.OIDC_ISSUER).isEmpty()
+            List.of(OidcProvider.OIDC_ISSUER, OidcSettings.OIDC_OTHER_PROVIDERS, USERS_FILE),
+            settings -> settings.get(OidcProvider.OIDC_ISSUER).isEmpty()
+                            && settings.get(OidcSettings.OIDC_OTHER_PROVIDERS).isEmpty()
                     || settings.get(USERS_FILE).isPresent(),
-            "OIDC_ISSUER needs USERS_FILE, which gives the provider's subjects and groups their roles.");
+            "OpenID Connect needs USERS_FILE, which gives the subjects and groups of a provider their roles.");
 
     public static final SettingGroup GROUP =
             new SettingGroup("Users", List.of(TOKEN, USERS_FILE, HTTP_AUTH), List.of(OIDC_HAS_USERS));

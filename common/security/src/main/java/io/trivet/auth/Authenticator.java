@@ -6,6 +6,7 @@ import io.trivet.core.topology.StoredUsers;
 import io.vertx.core.Future;
 import java.security.MessageDigest;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -73,12 +74,16 @@ public final class Authenticator {
             return identity;
         }
         // The cluster may have added or removed this user. After a 401, clients would not try another node.
-        return identity.transform(found -> found.succeeded()
-                        && (found.result() == OF_TOKEN
-                                || users.emergencyOperators()
-                                        .contains(found.result().user()))
-                ? identity
-                : Future.failedFuture(UnavailableException.noClusterMap()));
+        return identity.transform(found -> {
+            List<User> certain = (found.succeeded() ? found.result().users() : List.<User>of())
+                    .stream()
+                            .filter(user -> user == User.OF_TOKEN
+                                    || users.emergencyOperators().contains(user))
+                            .toList();
+            return certain.isEmpty()
+                    ? Future.failedFuture(UnavailableException.noClusterMap())
+                    : Future.succeededFuture(found.result().withUsers(certain));
+        });
     }
 
     private Future<Identity> lookUp(Credentials credentials, UserDirectory directory) {

@@ -117,8 +117,8 @@ public final class NodeAuthentication {
             LOG.info("HTTP_AUTH=off is ignored, because a token or users are configured");
         }
         if (!authenticator.isEnabled() && settings.ignoredClientToken()) {
-            String problem = "TRIVET_TOKEN is set, but it is only for clients and does not protect this node."
-                    + " To require a token, set TRIVET_OPERATOR_TOKEN. Otherwise unset TRIVET_TOKEN.";
+            String problem = "TRIVET_TOKEN or TRIVET_TOKEN_FILE is set, but these are only for clients and do not"
+                    + " protect this node. To require a token, set TRIVET_OPERATOR_TOKEN. Otherwise unset them.";
             if (!isLoopback(host)) {
                 throw new InvalidSettingsException(List.of(problem));
             }

@@ -1,85 +1,81 @@
 package io.trivet.auth;
 
-import io.netty.util.NetUtil;
 import io.trivet.settings.Configuration;
 import io.trivet.settings.Setting;
 import io.trivet.settings.SettingGroup;
 import io.trivet.settings.SettingType;
-import java.net.InetAddress;
+import io.vertx.core.json.JsonObject;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/**
- * The OpenID Connect provider whose tokens a node accepts.
- *
- * @param authorities a PEM file that replaces Java's certificate authorities
- */
-public record OidcSettings(
-        URI issuer, String audience, Optional<Path> authorities, String subjectClaim, String groupsClaim) {
-    static final Setting<Optional<URI>> OIDC_ISSUER = Setting.optional(
-            "OIDC_ISSUER",
-            SettingType.URL.where(
-                    url -> isSecure(url) && url.getQuery() == null && url.getFragment() == null,
-                    "an https URL without a query; http works only for loopback"),
-            "If set, tokens of this OpenID Connect provider are accepted. It must equal their `iss` claim.");
-    private static final Setting<Optional<String>> OIDC_AUDIENCE = Setting.optional(
-            "OIDC_AUDIENCE",
+/** The OpenID Connect providers whose tokens a node accepts, and the one at which people sign in. */
+public record OidcSettings(List<OidcProvider> providers, Optional<SignIn> signIn) {
+    private static final Setting<Optional<String>> OIDC_CLIENT_ID = Setting.optional(
+            "OIDC_CLIENT_ID",
             SettingType.TEXT,
-            "The value that a token's `aud` claim must contain. Required with `OIDC_ISSUER`.");
-    private static final Setting<Optional<Path>> OIDC_CA = Setting.optional(
-            "OIDC_CA",
-            SettingType.PATH,
-            "A PEM file with the provider's certificate authority. The default is Java's trust store.");
-    private static final Setting<String> OIDC_SUBJECT_CLAIM = Setting.of(
-            "OIDC_SUBJECT_CLAIM",
+            "The public client at `OIDC_ISSUER` for `trivet login` and the console's button **Sign in**."
+                    + " Without it, both are off.");
+    private static final Setting<String> OIDC_SCOPE = Setting.of(
+            "OIDC_SCOPE",
             SettingType.TEXT,
-            "sub",
-            "The claim that identifies a token's owner. Owners must not be able to change it.");
-    private static final Setting<String> OIDC_GROUPS_CLAIM = Setting.of(
-            "OIDC_GROUPS_CLAIM",
-            SettingType.TEXT,
-            "groups",
-            "The claim with the owner's groups. Dots select a nested claim, as in `realm_access.roles`.");
+            "openid profile",
+            "The scopes that a sign-in asks for. Some providers renew tokens only with `offline_access`.");
+    static final Setting<Optional<List<OidcProvider>>> OIDC_OTHER_PROVIDERS = Setting.optional(
+            "OIDC_OTHER_PROVIDERS",
+            SettingType.listOf(new SettingType<>(
+                    "a lowercase name, `issuer=URL audience=TEXT`, and optionally `ca=`, `subject_claim=` and"
+                            + " `groups_claim=`",
+                    OidcProvider::parse)),
+            "Further providers, such as Kubernetes. Each field follows the rules of its setting above.");
 
-    private static final SettingGroup.Rule HAS_AUDIENCE = new SettingGroup.Rule(
-            List.of(OIDC_ISSUER, OIDC_AUDIENCE),
-            settings -> settings.get(OIDC_ISSUER).isEmpty()
-                    || settings.get(OIDC_AUDIENCE).isPresent(),
-            "OIDC_ISSUER needs OIDC_AUDIENCE. Otherwise tokens for other applications would be accepted.");
-    private static final SettingGroup.Rule HAS_ISSUER = new SettingGroup.Rule(
-            List.of(OIDC_ISSUER, OIDC_AUDIENCE, OIDC_CA),
-            settings -> settings.get(OIDC_ISSUER).isPresent()
-                    || settings.get(OIDC_AUDIENCE).isEmpty()
-                            && settings.get(OIDC_CA).isEmpty(),
-            "OIDC_AUDIENCE and OIDC_CA need OIDC_ISSUER. Set it, or remove them.");
+    private static final SettingGroup.Rule CLIENT_HAS_ISSUER = new SettingGroup.Rule(
+            List.of(OidcProvider.OIDC_ISSUER, OIDC_CLIENT_ID),
+            settings -> settings.get(OidcProvider.OIDC_ISSUER).isPresent()
+                    || settings.get(OIDC_CLIENT_ID).isEmpty(),
+            "OIDC_CLIENT_ID needs OIDC_ISSUER. Set it, or remove OIDC_CLIENT_ID.");
+    private static final SettingGroup.Rule PROVIDERS_DIFFER = new SettingGroup.Rule(
+            List.of(OidcProvider.OIDC_ISSUER, OIDC_OTHER_PROVIDERS),
+            settings -> {
+                List<OidcProvider> others = otherProviders(settings);
+                Stream<URI> issuers = others.stream().map(OidcProvider::issuer);
+                return isUnique(others.stream().map(OidcProvider::prefix).toList())
+                        && isUnique(Stream.concat(settings.get(OidcProvider.OIDC_ISSUER).stream(), issuers)
+                                .toList());
+            },
+            "Each provider in OIDC_OTHER_PROVIDERS needs a name and an issuer that no other provider has.");
 
     public static final SettingGroup GROUP = new SettingGroup(
             "OpenID Connect",
-            List.of(OIDC_ISSUER, OIDC_AUDIENCE, OIDC_CA, OIDC_SUBJECT_CLAIM, OIDC_GROUPS_CLAIM),
-            List.of(HAS_AUDIENCE, HAS_ISSUER));
+            concat(OidcProvider.GROUP.settings(), List.of(OIDC_CLIENT_ID, OIDC_SCOPE, OIDC_OTHER_PROVIDERS)),
+            concat(OidcProvider.GROUP.rules(), List.of(CLIENT_HAS_ISSUER, PROVIDERS_DIFFER)));
 
-    /** Returns empty if no provider is set. */
-    public static Optional<OidcSettings> read(Configuration configuration) {
-        return configuration
-                .get(OIDC_ISSUER)
-                .map(issuer -> new OidcSettings(
-                        issuer,
-                        configuration.get(OIDC_AUDIENCE).orElseThrow(),
-                        configuration.get(OIDC_CA),
-                        configuration.get(OIDC_SUBJECT_CLAIM),
-                        configuration.get(OIDC_GROUPS_CLAIM)));
+    /** The facts that the command line and the console need for a sign-in. None of them is a secret. */
+    public record SignIn(URI issuer, String clientId, String scope) {
+        public JsonObject toJson() {
+            return JsonObject.of("issuer", issuer.toString(), "client_id", clientId, "scope", scope);
+        }
     }
 
-    /** Returns whether a response from this URL is safe from changes on the network. Resolves no names. */
-    public static boolean isSecure(URI url) {
-        String host = url.getHost();
-        if (host == null || url.getUserInfo() != null) {
-            return false;
-        }
-        InetAddress address = NetUtil.createInetAddressFromIpAddressString(host);
-        boolean loopback = host.equals("localhost") || address != null && address.isLoopbackAddress();
-        return "https".equals(url.getScheme()) || "http".equals(url.getScheme()) && loopback;
+    public static OidcSettings read(Configuration configuration) {
+        Optional<OidcProvider> main = OidcProvider.read("", configuration);
+        return new OidcSettings(
+                concat(main.stream().toList(), otherProviders(configuration)),
+                configuration
+                        .get(OIDC_CLIENT_ID)
+                        .map(id -> new SignIn(main.orElseThrow().issuer(), id, configuration.get(OIDC_SCOPE))));
+    }
+
+    private static List<OidcProvider> otherProviders(Configuration configuration) {
+        return configuration.get(OIDC_OTHER_PROVIDERS).orElse(List.of());
+    }
+
+    private static boolean isUnique(List<?> values) {
+        return values.stream().distinct().count() == values.size();
+    }
+
+    private static <T> List<T> concat(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 }

@@ -54,13 +54,15 @@ public final class UserDirectory {
         return byName.size();
     }
 
-    /** Returns the user with this subject, or else the first user with one of these groups. */
-    public Optional<User> byOidcNames(String subject, Set<String> groups) {
-        return Optional.ofNullable(bySubject.get(subject))
-                .or(() -> byGroup.keySet().stream()
+    /** Returns the user with this subject, or else all users with one of these groups, in the order of the entries. */
+    public List<User> byOidcNames(String subject, Set<String> groups) {
+        return bySubject.containsKey(subject)
+                ? List.of(bySubject.get(subject))
+                : byGroup.keySet().stream()
                         .filter(groups::contains)
-                        .findFirst()
-                        .map(byGroup::get));
+                        .map(byGroup::get)
+                        .distinct()
+                        .toList();
     }
 
     Optional<Identity> byTokenHash(Bytes sha256) {

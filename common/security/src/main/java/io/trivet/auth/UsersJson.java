@@ -61,7 +61,7 @@ public final class UsersJson {
         }
     }
 
-    private static UserEntry readEntry(JsonNode json) {
+    public static UserEntry readEntry(JsonNode json) {
         allowOnly(
                 json,
                 "name",
@@ -107,7 +107,7 @@ public final class UsersJson {
         }
     }
 
-    private static void allowOnly(JsonNode json, String... fields) {
+    public static void allowOnly(JsonNode json, String... fields) {
         String allowed = String.join(", ", fields);
         if (!json.isObject()) {
             throw new IllegalArgumentException("expected an object with the fields: " + allowed);
@@ -138,7 +138,7 @@ public final class UsersJson {
         return Optional.of(elements);
     }
 
-    private static String requiredText(JsonNode json, String field) {
+    public static String requiredText(JsonNode json, String field) {
         return text(json, field).orElseThrow(() -> missing(field));
     }
 
@@ -178,7 +178,7 @@ public final class UsersJson {
                 .put("write", user.write().texts());
     }
 
-    private static JsonObject toJson(UserEntry entry) {
+    public static JsonObject toJson(UserEntry entry) {
         JsonObject json = toJson(entry.user());
         entry.commonName().ifPresent(name -> json.put("common_name", name));
         if (!entry.oidc().equals(OidcNames.NONE)) {

@@ -11,21 +11,32 @@ import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.trivet.auth.AuthenticationException;
-import io.trivet.auth.OidcSettings;
+import io.trivet.auth.Identity;
+import io.trivet.auth.OidcProvider;
 import java.nio.charset.StandardCharsets;
 import java.security.Key;
 import java.text.ParseException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Checks the signature and the claims of a JSON Web Token. This is too slow for an event loop. */
-record JwtValidator(OidcSettings settings) {
+record JwtValidator(OidcProvider settings) {
+    static final String UNKNOWN_ISSUER =
+            "The token's 'iss' claim is neither OIDC_ISSUER nor an issuer of OIDC_OTHER_PROVIDERS.";
+
     private static final long CLOCK_SKEW_MILLIS = 60_000;
     private static final int MAX_SUBJECT_CHARS = 255;
+    private static final int MAX_NAME_CHARS = 64;
+
+    /** These characters could hide or reorder other text. */
+    private static final Pattern UNREADABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
+
     private static final String MALFORMED = "The token is not a well-formed, signed JSON Web Token.";
 
     /** With a symmetric algorithm, anyone could use the public key as the secret. */
@@ -43,6 +54,15 @@ record JwtValidator(OidcSettings settings) {
     /** A provider signs other things with the same keys, such as logout notices. */
     private static final Set<String> TYPES = Set.of("jwt", "at+jwt", "application/at+jwt");
 
+    /** Anyone can forge the result, so it may only select the validator. */
+    static String unverifiedIssuer(String token) {
+        try {
+            return Objects.toString(SignedJWT.parse(token).getJWTClaimsSet().getIssuer(), "");
+        } catch (ParseException | RuntimeException malformed) {
+            throw new AuthenticationException(MALFORMED);
+        }
+    }
+
     /**
      * Returns empty if the token was not signed with one of these keys.
      *
@@ -57,7 +77,7 @@ record JwtValidator(OidcSettings settings) {
             }
             JWTClaimsSet claims = jwt.getJWTClaimsSet();
             checkPurpose(jwt.getHeader(), claims);
-            return Optional.of(new OidcIdentity(subject(claims), groups(claims), validUntil(claims, wallClockMillis)));
+            return Optional.of(new OidcIdentity(person(claims), groups(claims), validUntil(claims, wallClockMillis)));
         } catch (AuthenticationException rejected) {
             throw rejected;
         } catch (ParseException | JOSEException | RuntimeException malformed) {
@@ -90,12 +110,10 @@ record JwtValidator(OidcSettings settings) {
         boolean knownType = header.getType() == null
                 || TYPES.contains(header.getType().getType().toLowerCase(Locale.ROOT));
         require(knownType && claims.getClaim("events") == null, "The token is not an access token or an ID token.");
-        require(
-                settings.issuer().toString().equals(claims.getIssuer()),
-                "The token's 'iss' claim differs from OIDC_ISSUER.");
+        require(settings.issuer().toString().equals(claims.getIssuer()), UNKNOWN_ISSUER);
         require(
                 claims.getAudience().contains(settings.audience()),
-                "The token's 'aud' claim does not contain OIDC_AUDIENCE.");
+                "The token's 'aud' claim does not contain '" + settings.audience() + "'.");
     }
 
     private static long validUntil(JWTClaimsSet claims, long now) {
@@ -106,6 +124,25 @@ record JwtValidator(OidcSettings settings) {
                 claims.getNotBeforeTime() == null || claims.getNotBeforeTime().getTime() <= now + CLOCK_SKEW_MILLIS,
                 "The token is not valid yet.");
         return validUntil;
+    }
+
+    private Identity.Person person(JWTClaimsSet claims) {
+        String subject = settings.qualify(subject(claims))
+                .orElseThrow(() -> new AuthenticationException(
+                        "The token's subject starts with a name and '::', which is reserved for other providers."));
+        return new Identity.Person(
+                subject,
+                Optional.ofNullable(claims.getClaim("preferred_username"))
+                        .map(String::valueOf)
+                        .filter(name -> !name.isEmpty() && name.equals(readable(name)))
+                        .flatMap(settings::qualify)
+                        .orElse(readable(subject)));
+    }
+
+    /** Histories store a person's name with each version, and show it to others. */
+    private static String readable(String name) {
+        int[] start = name.codePoints().limit(MAX_NAME_CHARS).toArray();
+        return UNREADABLE.matcher(new String(start, 0, start.length)).replaceAll("?");
     }
 
     private String subject(JWTClaimsSet claims) {
@@ -128,7 +165,7 @@ record JwtValidator(OidcSettings settings) {
         List<?> groups = claim instanceof List<?> list ? list : List.of(claim);
         return groups.stream()
                 .filter(String.class::isInstance)
-                .map(String.class::cast)
+                .flatMap(group -> settings.qualify((String) group).stream())
                 .collect(Collectors.toSet());
     }
 

@@ -4,7 +4,7 @@ import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.RSAKey;
-import io.trivet.auth.OidcSettings;
+import io.trivet.auth.OidcProvider;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -20,7 +20,7 @@ import java.text.ParseException;
 import java.util.concurrent.TimeUnit;
 
 /** Downloads a provider's public keys from the address in its discovery document. Follows no redirects. */
-record OidcDiscovery(Vertx vertx, OidcSettings settings, long timeoutMillis) {
+record OidcDiscovery(Vertx vertx, OidcProvider settings, long timeoutMillis) {
     private static final int MAX_DOCUMENT_BYTES = 256 << 10;
     private static final int MIN_RSA_BITS = 2_048;
 
@@ -48,11 +48,11 @@ record OidcDiscovery(Vertx vertx, OidcSettings settings, long timeoutMillis) {
         String issuer = document.getString("issuer");
         if (!settings.issuer().toString().equals(issuer)) {
             throw new IllegalArgumentException(
-                    "the provider's issuer is " + issuer + ", which differs from OIDC_ISSUER");
+                    "the provider's issuer is " + issuer + ", which differs from the configured issuer");
         }
         URI url = URI.create(document.getString("jwks_uri", ""));
         boolean downgrades = settings.issuer().getScheme().equals("https") && !"https".equals(url.getScheme());
-        if (!OidcSettings.isSecure(url) || downgrades) {
+        if (!OidcProvider.isSecure(url) || downgrades) {
             throw new IllegalArgumentException("the provider's jwks_uri '" + url + "' is not an https URL");
         }
         return url.toString();

@@ -1,5 +1,6 @@
 package io.trivet.oidc;
 
+import io.trivet.auth.Identity;
 import java.util.Set;
 
 /**
@@ -7,7 +8,7 @@ import java.util.Set;
  *
  * @param validUntil the end of the token's life in epoch milliseconds, including the allowed clock skew
  */
-record OidcIdentity(String subject, Set<String> groups, long validUntil) {
+record OidcIdentity(Identity.Person person, Set<String> groups, long validUntil) {
     OidcIdentity {
         groups = Set.copyOf(groups);
     }

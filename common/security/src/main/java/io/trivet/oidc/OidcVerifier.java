@@ -3,7 +3,7 @@ package io.trivet.oidc;
 import com.nimbusds.jose.jwk.JWKSet;
 import io.trivet.auth.AuthenticationException;
 import io.trivet.auth.Identity;
-import io.trivet.auth.OidcSettings;
+import io.trivet.auth.OidcProvider;
 import io.trivet.auth.StoredToken;
 import io.trivet.auth.TokenVerifier;
 import io.trivet.auth.User;
@@ -19,11 +19,14 @@ import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 
 /**
- * Finds the user of a provider's token. A known token costs only one hash, on any event loop. New tokens wait on the
+ * Finds the users of a provider's token. A known token costs only one hash, on any event loop. New tokens wait on the
  * event loop that created this verifier. One other thread checks them, so forged tokens cannot delay other clients.
  */
 public final class OidcVerifier implements TokenVerifier {
@@ -36,35 +39,41 @@ public final class OidcVerifier implements TokenVerifier {
 
     private final Context home;
     private final Scheduler scheduler;
-    private final ProviderKeys keys;
-    private final JwtValidator validator;
+    private final Map<String, Source> byIssuer = new HashMap<>();
     private final WorkerExecutor thread;
-    private final VerifiedTokens verified;
     private final Map<Bytes, Future<OidcIdentity>> checks = new HashMap<>();
-    private final Limit waiting;
+    private final Limit waitingForIssuer;
 
-    public OidcVerifier(Vertx vertx, Scheduler scheduler, OidcSettings settings, LimitRegistry limits) {
-        this.verified = new VerifiedTokens(limits);
-        this.waiting = limits.open(LimitName.OIDC_CHECKS, MAX_WAITING_REQUESTS);
+    /** One provider. Its keys verify only the tokens with its issuer. */
+    private record Source(ProviderKeys keys, JwtValidator validator, VerifiedTokens verified, Limit waiting) {}
+
+    public OidcVerifier(Vertx vertx, Scheduler scheduler, List<OidcProvider> providers, LimitRegistry limits) {
+        this.waitingForIssuer = limits.open(LimitName.OIDC_CHECKS, MAX_WAITING_REQUESTS);
         this.home = vertx.getOrCreateContext();
         this.scheduler = scheduler;
-        this.keys = new ProviderKeys(new OidcDiscovery(vertx, settings, DOWNLOAD_TIMEOUT_MILLIS), scheduler);
-        this.validator = new JwtValidator(settings);
+        for (OidcProvider provider : providers) {
+            ProviderKeys keys =
+                    new ProviderKeys(new OidcDiscovery(vertx, provider, DOWNLOAD_TIMEOUT_MILLIS), scheduler);
+            Limit waiting = limits.open(LimitName.OIDC_CHECKS, MAX_WAITING_REQUESTS);
+            byIssuer.put(
+                    provider.issuer().toString(),
+                    new Source(keys, new JwtValidator(provider), new VerifiedTokens(limits), waiting));
+        }
         this.thread = vertx.createSharedWorkerExecutor("trivet-oidc", 1);
     }
 
     /** Loads the keys in the background, so that a node can start while the provider is down. */
     public void start() {
-        keys.refreshPeriodically();
+        byIssuer.values().forEach(source -> source.keys.refreshPeriodically());
     }
 
     public void stop() {
-        keys.stop();
+        byIssuer.values().forEach(source -> source.keys.stop());
     }
 
-    /** Returns whether the last download of the keys succeeded. Any thread may call this. */
-    public boolean isProviderUp() {
-        return keys.isReachable();
+    /** Returns whether the last download of each provider's keys succeeded. Any thread may call this. */
+    public boolean areProvidersUp() {
+        return byIssuer.values().stream().allMatch(source -> source.keys.isReachable());
     }
 
     @Override
@@ -73,20 +82,27 @@ public final class OidcVerifier implements TokenVerifier {
             return Future.failedFuture(AuthenticationException.unknownToken());
         }
         Bytes hash = StoredToken.hash(token);
-        return verified.find(hash, keys.current(), scheduler.wallClockMillis())
-                .map(Future::succeededFuture)
-                .orElseGet(() -> awaitCheckAtHome(token, hash))
-                .map(owner -> identify(owner, users));
+        for (Source source : byIssuer.values()) {
+            Optional<OidcIdentity> known =
+                    source.verified.find(hash, source.keys.current(), scheduler.wallClockMillis());
+            if (known.isPresent()) {
+                return Future.succeededFuture(known.get()).map(owner -> identify(owner, users));
+            }
+        }
+        return awaitCheckAtHome(token, hash).map(owner -> identify(owner, users));
     }
 
     private static Identity identify(OidcIdentity owner, UserDirectory users) {
-        Optional<String> subject = Optional.of(owner.subject());
-        User user = users.byOidcNames(owner.subject(), owner.groups())
-                .orElseThrow(() -> new AuthenticationException(
-                        "The token is valid, but no user has its subject '" + owner.subject()
-                                + "' or one of its groups. Ask an operator to add them with 'trivet users'.",
-                        subject));
-        return new Identity(user, "oidc", Optional.of(Instant.ofEpochMilli(owner.validUntil())), subject);
+        String subject = owner.person().subject();
+        List<User> matching = users.byOidcNames(subject, owner.groups());
+        if (matching.isEmpty()) {
+            throw new AuthenticationException(
+                    "The token is valid, but no user has its subject '" + subject
+                            + "' or one of its groups. Ask an operator to add them with 'trivet users'.",
+                    Optional.of(subject));
+        }
+        return new Identity(
+                matching, "oidc", Optional.of(Instant.ofEpochMilli(owner.validUntil())), Optional.of(owner.person()));
     }
 
     private Future<OidcIdentity> awaitCheckAtHome(String token, Bytes hash) {
@@ -94,34 +110,42 @@ public final class OidcVerifier implements TokenVerifier {
                 result -> home.runOnContext(turn -> awaitCheck(token, hash).onComplete(result)));
     }
 
-    /** Concurrent requests with the same token share one check. */
+    /** Each provider has its own places, because its requests may wait long for a download of its keys. */
     private Future<OidcIdentity> awaitCheck(String token, Bytes hash) {
+        Callable<Source> findSource = () -> byIssuer.get(JwtValidator.unverifiedIssuer(token));
+        return withPlace(waitingForIssuer, token, () -> thread.executeBlocking(findSource, false))
+                .compose(source -> source == null
+                        ? Future.failedFuture(new AuthenticationException(JwtValidator.UNKNOWN_ISSUER))
+                        : withPlace(source.waiting, token, () -> shareCheck(source, token, hash)));
+    }
+
+    private static <T> Future<T> withPlace(Limit places, String token, Supplier<Future<T>> work) {
         int weight = 1 + token.length() / BYTES_PER_REQUEST;
-        if (!waiting.hasRoom(weight)) {
-            return Future.failedFuture(waiting.refuse().reached());
-        }
-        Future<OidcIdentity> check = checks.computeIfAbsent(hash, first -> check(token, hash));
-        waiting.add(weight);
-        return check.andThen(done -> {
-            waiting.release(weight);
-            checks.remove(hash, check);
-        });
+        return places.tryTake(weight)
+                ? Future.succeededFuture().compose(now -> work.get()).andThen(done -> places.release(weight))
+                : Future.failedFuture(places.name().reached());
+    }
+
+    /** Concurrent requests with the same token share one check. */
+    private Future<OidcIdentity> shareCheck(Source source, String token, Bytes hash) {
+        Future<OidcIdentity> check = checks.computeIfAbsent(hash, first -> check(source, token, hash));
+        return check.andThen(done -> checks.remove(hash, check));
     }
 
     /** An unknown key may be a new key. If the provider cannot tell, the token is neither valid nor invalid. */
-    private Future<OidcIdentity> check(String token, Bytes hash) {
-        return validate(token, hash)
+    private Future<OidcIdentity> check(Source source, String token, Bytes hash) {
+        return validate(source, token, hash)
                 .compose(owner -> owner.isPresent()
                         ? Future.succeededFuture(owner)
-                        : keys.refresh().compose(fresh -> validate(token, hash)))
+                        : source.keys.refresh().compose(fresh -> validate(source, token, hash)))
                 .map(owner -> owner.orElseThrow(() -> new AuthenticationException(
-                        "The token is signed with a key that OIDC_ISSUER does not publish.")));
+                        "The token is signed with a key that its issuer does not publish.")));
     }
 
-    private Future<Optional<OidcIdentity>> validate(String token, Bytes hash) {
-        JWKSet current = keys.current();
+    private Future<Optional<OidcIdentity>> validate(Source source, String token, Bytes hash) {
+        JWKSet current = source.keys.current();
         long now = scheduler.wallClockMillis();
-        return thread.executeBlocking(() -> validator.validate(token, current, now), false)
-                .onSuccess(owner -> owner.ifPresent(identity -> verified.add(hash, current, identity)));
+        return thread.executeBlocking(() -> source.validator.validate(token, current, now), false)
+                .onSuccess(owner -> owner.ifPresent(identity -> source.verified.add(hash, current, identity)));
     }
 }

@@ -76,7 +76,10 @@ final class ProviderKeys {
             keys = downloaded;
         }
         if (changed || !reachable) {
-            LOG.atInfo().addKeyValue("keys", keys.size()).log("Loaded the keys of the OpenID Connect provider");
+            LOG.atInfo()
+                    .addKeyValue("issuer", discovery.settings().issuer())
+                    .addKeyValue("keys", keys.size())
+                    .log("Loaded the keys of the OpenID Connect provider");
         }
     }
 
@@ -84,8 +87,9 @@ final class ProviderKeys {
         String cause =
                 failure.getCause() == null ? "" : " (" + failure.getCause().getMessage() + ")";
         LOG.warn(
-                "Cannot load the keys of the OpenID Connect provider: {}. The {} known keys stay in use."
-                        + " Check the provider, OIDC_ISSUER and OIDC_CA.",
+                "Cannot load the keys of the OpenID Connect provider {}: {}. The {} known keys stay in use."
+                        + " Check the provider, and its issuer and certificate authority in this node's settings.",
+                discovery.settings().issuer(),
                 (failure.getMessage() + cause).replaceAll("\\p{Cntrl}", " "),
                 keys.size());
     }

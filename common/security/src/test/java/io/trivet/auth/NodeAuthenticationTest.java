@@ -74,6 +74,8 @@ final class NodeAuthenticationTest {
         assertTrue(isOpen("127.0.0.1", JsonObject.of(), client));
         assertThrows(
                 InvalidSettingsException.class, () -> isOpen("0.0.0.0", JsonObject.of("HTTP_AUTH", "off"), client));
+        Map<String, String> file = Map.of("TRIVET_TOKEN_FILE", "token");
+        assertThrows(InvalidSettingsException.class, () -> isOpen("0.0.0.0", JsonObject.of("HTTP_AUTH", "off"), file));
         assertFalse(isOpen("0.0.0.0", JsonObject.of(), Map.of("TRIVET_OPERATOR_TOKEN", TOKEN, "TRIVET_TOKEN", "b")));
     }
 

@@ -57,7 +57,7 @@ final class OidcDiscoveryIT {
         provider.discovery.put("jwks_uri", "file:///keys");
         assertFails("is not an https URL", provider.settings());
         provider.discovery.put("issuer", "https://other.example");
-        assertFails("differs from OIDC_ISSUER", provider.settings());
+        assertFails("differs from the configured issuer", provider.settings());
         provider.behavior = request -> request.response().setChunked(true).write(" ".repeat(300_000));
         assertFails("sent more than", provider.settings());
         provider.behavior = request ->
@@ -71,7 +71,8 @@ final class OidcDiscoveryIT {
             request.response().setChunked(true);
             vertx.setPeriodic(10, tick -> request.response().write(" "));
         };
-        OidcDiscovery discovery = new OidcDiscovery(vertx, TestOidcProvider.read(provider.settings()), 200);
+        OidcDiscovery discovery = new OidcDiscovery(
+                vertx, TestOidcProvider.read(provider.settings()).get(0), 200);
 
         assertThrows(Exception.class, () -> discovery.downloadKeys().await());
     }
@@ -109,7 +110,7 @@ final class OidcDiscoveryIT {
     }
 
     private JWKSet download(JsonObject settings) {
-        return new OidcDiscovery(vertx, TestOidcProvider.read(settings), 30_000)
+        return new OidcDiscovery(vertx, TestOidcProvider.read(settings).get(0), 30_000)
                 .downloadKeys()
                 .await();
     }

@@ -19,6 +19,7 @@ import io.trivet.auth.AuthenticationException;
 import io.trivet.auth.Authenticator;
 import io.trivet.auth.Credentials;
 import io.trivet.auth.Identity;
+import io.trivet.auth.User;
 import io.trivet.auth.UserDirectory;
 import io.trivet.auth.UsersJson;
 import io.trivet.core.Scheduler;
@@ -43,6 +44,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -79,7 +81,7 @@ final class OidcVerifierTest {
     @Test
     void onlyExplicitSubjectsAndGroupsSelectAUser() {
         assertEquals("shop", userOf(provider.sign(provider.claims("ada", "ops"))));
-        assertEquals("admins", userOf(provider.sign(provider.claims("bob", "all", "ops"))));
+        assertEquals("admins staff", userOf(provider.sign(provider.claims("bob", "all", "ops"))));
         assertEquals("staff", userOf(provider.sign(provider.claims("bob").put("groups", "all"))));
         assertRejected("no user has", provider.sign(provider.claims("admins", "admins")));
         assertRejected("no user has", provider.sign(provider.claims("ops", "ada")));
@@ -93,8 +95,8 @@ final class OidcVerifierTest {
         Authenticator node =
                 new Authenticator(Optional.empty(), Optional.of(() -> USERS), Optional.of(verifier), () -> 0);
         Credentials bob = new Credentials.BearerToken(provider.sign(provider.claims("bob", "ops")));
-        Supplier<String> user =
-                () -> onLoop(() -> node.authenticate(bob)).await().user().name();
+        Supplier<String> user = () ->
+                onLoop(() -> node.authenticate(bob)).await().users().get(0).name();
         assertEquals("admins", user.get());
 
         node.useCluster(new StoredUsers(2, Bytes.utf8("{\"users\": [], \"removed\": [\"admins\"]}")));
@@ -219,7 +221,7 @@ final class OidcVerifierTest {
         provider.behavior = request -> request.response().end("<html>Maintenance</html>");
         advance(ProviderKeys.MIN_PAUSE_MILLIS);
         assertUndecided(TestOidcProvider.sign(ada(), TestOidcProvider.newKey("next")));
-        assertFalse(verifier.isProviderUp());
+        assertFalse(verifier.areProvidersUp());
         assertEquals("staff", userOf(provider.sign(provider.claims("bob", "all"))));
     }
 
@@ -247,7 +249,7 @@ final class OidcVerifierTest {
         VerifiedTokens cache = new VerifiedTokens(limits);
         JWKSet keys = new JWKSet();
         for (int i = 0; i <= VerifiedTokens.MAX_TOKENS; i++) {
-            cache.add(Bytes.utf8("hash" + i), keys, new OidcIdentity("ada", Set.of(), 1));
+            cache.add(Bytes.utf8("hash" + i), keys, new OidcIdentity(new Identity.Person("ada", "ada"), Set.of(), 1));
         }
 
         assertTrue(cache.find(Bytes.utf8("hash0"), keys, 0).isEmpty());
@@ -265,7 +267,11 @@ final class OidcVerifierTest {
     }
 
     private String userOf(String jwt) {
-        return onLoop(() -> verifier.verify(jwt, USERS)).await().user().name();
+        return identify(jwt).users().stream().map(User::name).collect(Collectors.joining(" "));
+    }
+
+    private Identity identify(String jwt) {
+        return onLoop(() -> verifier.verify(jwt, USERS)).await();
     }
 
     private void assertRejected(String reason, String jwt) {

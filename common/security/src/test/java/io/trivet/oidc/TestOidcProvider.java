@@ -10,6 +10,7 @@ import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import io.trivet.auth.OidcProvider;
 import io.trivet.auth.OidcSettings;
 import io.trivet.settings.Configuration;
 import io.vertx.core.Vertx;
@@ -63,15 +64,20 @@ public final class TestOidcProvider {
         return JsonObject.of("OIDC_ISSUER", issuer, "OIDC_AUDIENCE", "trivet");
     }
 
+    /** Returns this provider as an item of {@code OIDC_OTHER_PROVIDERS}. */
+    String asOther(String name) {
+        return name + " issuer=" + issuer + " audience=cluster";
+    }
+
     /** The first download loads many classes, which must not count towards a verifier's time limit. */
     public void warmUp(Vertx vertx) {
-        new OidcDiscovery(vertx, read(settings()), 50_000).downloadKeys().await();
+        new OidcDiscovery(vertx, read(settings()).get(0), 50_000).downloadKeys().await();
         downloads.set(0);
     }
 
-    public static OidcSettings read(JsonObject settings) {
+    public static List<OidcProvider> read(JsonObject settings) {
         return OidcSettings.read(Configuration.read(settings, Map.of(), List.of(OidcSettings.GROUP)))
-                .orElseThrow();
+                .providers();
     }
 
     public JsonObject claims(String subject, String... groups) {

@@ -1,6 +1,7 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.auth.Privilege;
+import io.trivet.auth.User;
 import io.trivet.core.Scheduler;
 import io.trivet.core.backup.BackupDriver;
 import io.trivet.core.backup.BackupRequest;
@@ -87,10 +88,15 @@ public record BackupEndpoints(Backend backend, Scheduler scheduler, NodeState st
         long timeoutMillis = RequestFieldParser.timeoutMillis(request.query(), RESTORE_TIMEOUT_MILLIS);
         int planVersion = (int) RequestFieldParser.integer(
                 PLAN_VERSION, request.query().get(PLAN_VERSION).orElse("0"), 0, SitePlan.MAX_VERSION);
-        if (request.caller().user().write().prefixes().isEmpty()) {
+        User user = request.caller()
+                .prefer(each -> planVersion > 0
+                        ? each.has(Privilege.ADMIN)
+                        : !each.write().prefixes().isEmpty())
+                .user();
+        if (user.write().prefixes().isEmpty()) {
             throw new ProblemException(
                     ProblemType.KEY_NOT_ALLOWED, "A restore needs a user who may write keys. Nothing was changed.");
-        } else if (planVersion > 0 && !request.caller().user().has(Privilege.ADMIN)) {
+        } else if (planVersion > 0 && !user.has(Privilege.ADMIN)) {
             throw new ProblemException(
                     ProblemType.KEY_NOT_ALLOWED,
                     "This backup is from a linked site, so restoring any of its keys affects later plans of the"

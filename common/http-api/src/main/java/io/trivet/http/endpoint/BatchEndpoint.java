@@ -73,6 +73,7 @@ public record BatchEndpoint(KeyValueService service, JsonParserThread parser, Ho
         boolean renewal = request.headers().contains(HttpDispatcher.RENEWAL_HEADER);
         Supplier<Future<ApiResponse>> parseAndRun = () -> parser.parse(
                         unparsed.getAndSet(null), body -> BatchParser.parse(body, maxValueBytes, renewal))
+                .map(items -> authorize(items, caller))
                 .compose(items -> service.calls()
                         .withWrites(
                                 caller,
@@ -89,6 +90,12 @@ public record BatchEndpoint(KeyValueService service, JsonParserThread parser, Ho
         return renewal || estimate <= MAX_PARSED_WITHOUT_TURN
                 ? parseAndRun.get()
                 : service.calls().withOperations(caller, estimate, Math.max(1, deadline.millisLeft()), parseAndRun);
+    }
+
+    /** One forbidden operation rejects the whole batch before any of it runs. */
+    private static List<ParsedOperation> authorize(List<ParsedOperation> items, Caller caller) {
+        items.forEach(item -> caller.require(item.key(), item.action()));
+        return items;
     }
 
     /** Runs one batch: different keys in parallel, and the operations on each key in order. */
@@ -142,8 +149,6 @@ public record BatchEndpoint(KeyValueService service, JsonParserThread parser, Ho
         }
 
         Future<ApiResponse> start() {
-            // One forbidden operation rejects the whole batch before any of it runs.
-            items.forEach(item -> caller.require(item.key(), item.action()));
             startMore();
             return response.future();
         }

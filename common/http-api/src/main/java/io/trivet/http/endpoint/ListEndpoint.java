@@ -17,16 +17,14 @@ import io.trivet.http.server.ProblemException;
 import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.Route;
 import io.trivet.http.service.KeyValueService;
+import io.trivet.http.service.ListJson;
 import io.trivet.http.service.ListParameters;
 import io.trivet.http.service.PreconditionParser;
 import io.trivet.http.service.QueryWatch;
 import io.trivet.http.service.RequestFieldParser;
 import io.trivet.http.service.RereadLoop;
-import io.trivet.http.service.ResultJson;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,41 +111,7 @@ public final class ListEndpoint implements Route.Endpoint {
     }
 
     private byte[] encode(List<ListedKey> items, Optional<String> next, boolean withValues) {
-        JsonArray keys = new JsonArray();
-        JsonArray folders = new JsonArray();
-        JsonArray deleted = new JsonArray();
-        JsonObject historyBytes = new JsonObject();
-        for (ListedKey item : items) {
-            if (item.historyBytes() > 0) {
-                historyBytes.put(item.key().text(), item.historyBytes());
-            }
-            if (item.isFolder()) {
-                folders.add(item.key().text());
-            } else if (item.isDeleted()) {
-                deleted.add(item.key().text());
-            } else {
-                keys.add(toJson(item, withValues));
-            }
-        }
-        JsonObject json = new JsonObject().put("keys", keys);
-        next.ifPresent(token -> json.put("next", token));
-        if (!historyBytes.isEmpty()) {
-            json.put("history_bytes", historyBytes);
-        }
-        if (!deleted.isEmpty()) {
-            json.put("deleted", deleted);
-        }
-        if (!folders.isEmpty()) {
-            json.put("folders", folders);
-        }
-        return json.toBuffer().getBytes();
-    }
-
-    private JsonObject toJson(ListedKey item, boolean withValue) {
-        JsonObject json = JsonObject.of("key", item.key().text());
-        ResultJson.putKey(json, item.metadata(), withValue ? item.value() : Optional.empty());
-        long conflicts = SharedKeyRules.conflicts(item.shared(), service.wallClock());
-        return conflicts > 0 ? json.put("conflicts", conflicts) : json;
+        return ListJson.encode(items, next, withValues, service.wallClock());
     }
 
     private final class SnapshotWatch extends QueryWatch<String> {

@@ -1,7 +1,9 @@
 package io.trivet.http.endpoint;
 
 import io.trivet.auth.Identity;
+import io.trivet.auth.User;
 import io.trivet.auth.UsersJson;
+import io.trivet.core.data.Bytes;
 import io.trivet.http.backend.TelemetrySource;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
@@ -24,11 +26,15 @@ public record MonitoringEndpoints(TelemetrySource telemetry, byte[] openApiYaml)
     }
 
     public Future<ApiResponse> diagnosis(ApiRequest request) {
-        return telemetry.diagnose(request.caller().user()).map(diagnosis -> ApiResponse.json(200, diagnosis));
+        return telemetry.diagnose(reader(request)).map(diagnosis -> ApiResponse.json(200, diagnosis));
     }
 
     public Future<ApiResponse> activity(ApiRequest request) {
-        return telemetry.activity(request.caller().user()).map(activity -> ApiResponse.json(200, activity));
+        return telemetry.activity(reader(request)).map(activity -> ApiResponse.json(200, activity));
+    }
+
+    private static User reader(ApiRequest request) {
+        return request.caller().prefer(user -> user.read().covers(Bytes.EMPTY)).user();
     }
 
     public Future<ApiResponse> report() {
@@ -44,7 +50,10 @@ public record MonitoringEndpoints(TelemetrySource telemetry, byte[] openApiYaml)
 
     public ApiResponse whoAmI(ApiRequest request) {
         Identity identity = request.caller().identity();
-        JsonObject json = UsersJson.toJson(identity.user()).put("authenticated_by", identity.method());
+        JsonObject json = UsersJson.toJson(request.caller().user())
+                .put("authenticated_by", identity.method())
+                .put("users", identity.users().stream().map(UsersJson::toJson).toList());
+        identity.person().ifPresent(person -> json.put("person", person.name()).put("subject", person.subject()));
         identity.expires().ifPresent(time -> json.put("expires_at", time.toString()));
         return ApiResponse.json(200, json);
     }

@@ -3,6 +3,7 @@ package io.trivet.http.endpoint;
 import io.trivet.auth.Authenticator;
 import io.trivet.auth.ClusterUsers;
 import io.trivet.auth.KnownUsers;
+import io.trivet.auth.Privilege;
 import io.trivet.auth.User;
 import io.trivet.auth.UserDirectory;
 import io.trivet.auth.UserEntry;
@@ -25,13 +26,25 @@ public record UserEndpoints(Backend backend, Authenticator authenticator, AdminE
     private static final String OUTDATED =
             "The users do not have this 'version'. Nothing was changed. Read them again, and repeat your change.";
 
+    /** A backup of all keys includes the users, but only an operator with all keys gets the hashes of their tokens. */
     public Future<ApiResponse> show(ApiRequest request) {
+        request.caller().requireList(Bytes.EMPTY);
         return knownUsers(request)
                 .map(known -> new JsonObject()
                         .put("version", versionOf(known))
-                        .put("cluster", UsersJson.toJson(known.cluster()))
-                        .put("file", UsersJson.toJson(known.file().entries())))
+                        .put(
+                                "cluster",
+                                UsersJson.toJson(new ClusterUsers(
+                                        shown(known.cluster().entries(), request),
+                                        known.cluster().removed())))
+                        .put("file", UsersJson.toJson(shown(known.file().entries(), request))))
                 .map(json -> ApiResponse.json(200, json));
+    }
+
+    private static List<UserEntry> shown(List<UserEntry> users, ApiRequest request) {
+        return request.caller().user().has(Privilege.ADMIN)
+                ? users
+                : users.stream().map(user -> user.withTokens(List.of())).toList();
     }
 
     public Future<ApiResponse> replace(ApiRequest request) {

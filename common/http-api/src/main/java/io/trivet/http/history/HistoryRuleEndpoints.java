@@ -1,5 +1,6 @@
 package io.trivet.http.history;
 
+import io.trivet.api.impl.HistoryAges;
 import io.trivet.auth.Privilege;
 import io.trivet.auth.User;
 import io.trivet.core.Scheduler;
@@ -22,7 +23,6 @@ import io.trivet.http.site.SiteAccess;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -31,15 +31,14 @@ import java.util.stream.Stream;
 
 /** Shows and changes the prefixes whose keys keep a history. */
 public record HistoryRuleEndpoints(Backend backend, Scheduler scheduler) {
-    private static final long MAX_AGE_MILLIS = Duration.ofDays(365).toMillis();
-    private static final long MIN_AGE_MILLIS = 60_000;
     private static final long TIMEOUT_MILLIS = 30_000;
     private static final int MAX_TEAM_RULES = 8;
 
     public Future<ApiResponse> list(ApiRequest request) {
         return read(new HistoryRuleStore(backend.operations()::submit))
                 .map(stored -> stored.rules().all().stream()
-                        .filter(rule -> request.caller().user().read().covers(rule.prefix()))
+                        .filter(rule -> request.caller().users().stream()
+                                .anyMatch(user -> user.read().covers(rule.prefix())))
                         .sorted(Comparator.comparing(HistoryRule::prefix))
                         .map(rule -> HistoryJson.ofRule(rule, scheduler.wallClockMillis()))
                         .toList())
@@ -53,7 +52,7 @@ public record HistoryRuleEndpoints(Backend backend, Scheduler scheduler) {
         Optional<Long> ageMillis = request.query()
                 .get("for")
                 .map(text -> RequestFieldParser.parseDuration(
-                        "for", text, MIN_AGE_MILLIS, MAX_AGE_MILLIS, "between 1m and 365d"));
+                        "for", text, HistoryAges.MIN_MILLIS, HistoryAges.MAX_MILLIS, HistoryAges.RANGE));
         HistoryDeadline deadline = deadlineOfChange(request);
         return requireNotShared(prefix, ProblemType.COMMAND_REFUSED, deadline)
                 .compose(own -> change(prefix, deadline, rules -> {

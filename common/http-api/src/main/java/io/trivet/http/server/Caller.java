@@ -24,12 +24,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The authenticated user of one request. This class makes every decision about permissions. It remembers its checks, so
  * that they can be repeated while a stream is open.
+ *
+ * <p>A person may have several users. Each check drops those that fail it, so one user must allow the whole request.
+ * An endpoint therefore makes all its checks before it acts, and before it relies on {@link #user}.
  */
 public final class Caller {
     private static final int MAX_SHOWN_PREFIXES = 10;
@@ -40,6 +44,8 @@ public final class Caller {
     private final Map<Bytes, Long> largeBytes = new HashMap<>();
     private final Origin origin;
     private Identity identity;
+    private List<User> users;
+    private Optional<User> expectedUser = Optional.empty();
     private RequestTimeline timeline = new RequestTimeline(System::nanoTime);
     private Optional<RequestQueue.Turn> turn = Optional.empty();
 
@@ -47,8 +53,8 @@ public final class Caller {
     public Caller(Credentials credentials, Identity identity, Privilege privilege, Origin origin) {
         this.origin = origin;
         this.credentials = credentials;
-        this.identity = identity;
         this.privilege = privilege;
+        start(identity);
     }
 
     /**
@@ -65,6 +71,14 @@ public final class Caller {
             LIST,
             WRITE
         }
+
+        private KeyPrefixes prefixesOf(User user) {
+            return kind == Kind.WRITE ? user.write() : user.read();
+        }
+
+        private boolean isPassedBy(User user) {
+            return prefixesOf(user).covers(key);
+        }
     }
 
     public Credentials credentials() {
@@ -75,8 +89,39 @@ public final class Caller {
         return identity;
     }
 
+    /** Returns the first user that has passed all checks so far. */
     public User user() {
-        return identity.user();
+        return users.get(0);
+    }
+
+    /** Returns all users that have passed all checks so far. */
+    public List<User> users() {
+        return users;
+    }
+
+    /** Drops the users that fail the condition, unless all of them do. A later {@link #recheck} forgets this. */
+    public Caller prefer(Predicate<User> condition) {
+        if (users.size() > 1 && users.stream().anyMatch(condition)) {
+            users = users.stream().filter(condition).toList();
+        }
+        return this;
+    }
+
+    /** Returns the name for a key's history, such as {@code shop} or {@code shop (ann)}. */
+    public String author() {
+        return identity.person().isEmpty()
+                ? user().name()
+                : user().name() + " (" + identity.person().get().name() + ")";
+    }
+
+    /** Returns the user whose fair shares the request takes. It needs some of them before its keys are checked. */
+    String payer() {
+        return (expectedUser.isPresent() && checks.isEmpty() ? expectedUser.get() : user()).name();
+    }
+
+    /** Predicts the {@link #payer} from a check that the endpoint will probably make. This grants nothing. */
+    void expect(KeyCheck check) {
+        expectedUser = users.stream().filter(check::isPassedBy).findFirst();
     }
 
     public RequestTimeline timeline() {
@@ -98,7 +143,7 @@ public final class Caller {
     public Caller detached() {
         User unlimited = User.of(user().name(), UserRole.OPERATOR, Optional.empty(), Optional.empty());
         Origin always = new Origin(() -> true, any -> Future.succeededFuture());
-        Caller detached = new Caller(credentials, new Identity(unlimited, "", Optional.empty()), privilege, always);
+        Caller detached = new Caller(credentials, identity.withUsers(List.of(unlimited)), privilege, always);
         detached.turn = turn;
         detached.timeline = timeline;
         return detached;
@@ -189,21 +234,35 @@ public final class Caller {
 
     /** Repeats all checks with the user's current permissions. */
     void recheck(Identity current) {
-        identity = current;
+        start(current);
         requireRole();
         checks.forEach(this::verify);
     }
 
+    private void start(Identity current) {
+        identity = current;
+        users = current.users();
+        prefer(user -> user.has(privilege));
+        if (privilege != Privilege.KEYS && privilege != Privilege.ROUTING) {
+            // These routes show or allow less to other users, without refusing them.
+            prefer(user -> user.has(Privilege.ADMIN));
+        }
+    }
+
     private void verify(KeyCheck check) {
-        boolean writes = check.kind() == KeyCheck.Kind.WRITE;
-        KeyPrefixes allowed = writes ? user().write() : user().read();
-        if (!allowed.covers(check.key())) {
+        prefer(check::isPassedBy);
+        if (!check.isPassedBy(user())) {
+            boolean writes = check.kind() == KeyCheck.Kind.WRITE;
             throw new ProblemException(
                     ProblemType.KEY_NOT_ALLOWED,
                     "The user '" + user().name() + "' may not " + describe(check)
                             + ". Nothing was changed. This user may " + (writes ? "write " : "read ")
-                            + describe(allowed.texts()) + "." + lockAdvice(check));
+                            + describe(check.prefixesOf(user()).texts()) + "." + otherUsers() + lockAdvice(check));
         }
+    }
+
+    private String otherUsers() {
+        return identity.users().size() > 1 ? " None of your other users allows the whole request either." : "";
     }
 
     /** Teams that share the default prefix could release each other's locks, so the advice is not to ask for it. */

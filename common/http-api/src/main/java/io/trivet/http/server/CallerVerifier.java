@@ -4,6 +4,7 @@ import io.trivet.auth.AuthenticationException;
 import io.trivet.auth.Authenticator;
 import io.trivet.auth.Credentials;
 import io.trivet.auth.Identity;
+import io.trivet.auth.OidcSettings.SignIn;
 import io.trivet.auth.Privilege;
 import io.trivet.core.routing.UnavailableException;
 import io.trivet.http.connection.ClientConnection;
@@ -11,13 +12,14 @@ import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Authenticates the caller of a request, and again while the request stays open. Runs on the server's event loop. */
-record CallerVerifier(Vertx vertx, Authenticator authenticator, CredentialsReader reader) {
+record CallerVerifier(Vertx vertx, Authenticator authenticator, CredentialsReader reader, Optional<SignIn> signIn) {
     /** The field of a refusal that names the owner of a valid token without a user. */
     static final String SUBJECT = "subject";
 
@@ -75,16 +77,20 @@ record CallerVerifier(Vertx vertx, Authenticator authenticator, CredentialsReade
         }
         return Future.fromCompletionStage(identity.toCompletionStage(), vertx.getOrCreateContext())
                 .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .recover(CallerVerifier::refuse);
+                .recover(this::refuse);
     }
 
-    private static Future<Identity> refuse(Throwable cause) {
+    private Future<Identity> refuse(Throwable cause) {
         if (cause instanceof AuthenticationException invalid) {
             ProblemException problem = new ProblemException(ProblemType.UNAUTHENTICATED, cause.getMessage())
                     .withHeader("WWW-Authenticate", "Bearer realm=\"trivet\"");
-            return Future.failedFuture(invalid.subject()
-                    .map(subject -> problem.withField(SUBJECT, subject))
-                    .orElse(problem));
+            if (invalid.subject().isPresent()) {
+                problem = problem.withField(SUBJECT, invalid.subject().get());
+            }
+            return Future.failedFuture(
+                    signIn.isPresent()
+                            ? problem.withField("sign_in", signIn.get().toJson())
+                            : problem);
         }
         if (cause instanceof UnavailableException) {
             return Future.failedFuture(new ProblemException(
@@ -94,6 +100,8 @@ record CallerVerifier(Vertx vertx, Authenticator authenticator, CredentialsReade
         }
         LOG.debug("cannot verify a token", cause);
         return Future.failedFuture(ProblemException.unavailable(
-                cause, "This node cannot verify the token at the moment. Nothing was changed. Retry later."));
+                cause,
+                "This node cannot verify the token, because it is busy or cannot load the keys of the token's provider."
+                        + " Nothing was changed. Retry later, or see the node's log."));
     }
 }

@@ -41,7 +41,11 @@ public final class HttpDispatcher {
         this.vertx = vertx;
         this.settings = settings;
         this.guard = new AccessGuard(settings.access());
-        this.callers = new CallerVerifier(vertx, authenticator, new CredentialsReader(settings.access()));
+        this.callers = new CallerVerifier(
+                vertx,
+                authenticator,
+                new CredentialsReader(settings.access()),
+                settings.access().auth().oidc().signIn());
         this.auditor = auditor;
         this.memory = memory;
         this.queue = queue;

@@ -1,10 +1,12 @@
 package io.trivet.http.server;
 
 import io.trivet.auth.Privilege;
+import io.trivet.core.data.Bytes;
 import io.trivet.core.limit.LimitName;
 import io.trivet.core.routing.RequestTimeline;
 import io.trivet.http.backend.FinishedRequest;
 import io.trivet.http.connection.ClientConnection;
+import io.trivet.http.server.Caller.KeyCheck;
 import io.trivet.http.server.RequestBodyReader.Body;
 import io.trivet.http.server.RequestMemory.Ticket;
 import io.vertx.core.Future;
@@ -16,6 +18,7 @@ import io.vertx.core.http.HttpVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +45,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
     private String routeLabel = "none";
     private Optional<Caller> caller = Optional.empty();
     private RequestTimeline timeline = RequestTimeline.NONE;
+    private Supplier<String> namedKey = () -> "";
     private boolean accessesKeys;
     private boolean isLongPoll;
     private int requestBytes;
@@ -82,6 +86,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
         routeLabel = dialect.labelPrefix() + route.path().toString();
         accessesKeys = route.needsKeyCheck();
         String variable = route.path().variableOf(target.path());
+        namedKey = () -> route.keyNamedBy(variable, target.query());
         audit.ifPresent(entry -> entry.setRoute(route, variable, target.query()));
         admit(route.privilege(), target, () -> readAndServe(route, variable, target));
     }
@@ -145,11 +150,16 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
             return;
         }
         try {
+            String key = accessesKeys && identified.users().size() > 1 ? namedKey.get() : "";
+            if (!key.isEmpty()) {
+                boolean reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
+                identified.expect(new KeyCheck(reads ? KeyCheck.Kind.READ : KeyCheck.Kind.WRITE, Bytes.utf8(key)));
+            }
             ticket.chargeTo(identified);
             caller = Optional.of(identified);
             timeline = identified.timeline();
             audit.ifPresent(entry -> entry.setCaller(identified));
-            Optional<LimitName> refusal = connection.trust(identified.user().name());
+            Optional<LimitName> refusal = connection.trust(identified.payer());
             if (refusal.isPresent()) {
                 connection.closeAfterResponse();
                 throw ProblemException.overloaded(

@@ -1,6 +1,7 @@
 package io.trivet.http.server;
 
 import io.trivet.audit.AuditLine;
+import io.trivet.auth.Identity;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.OperationId;
@@ -9,8 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Collects the facts about one request, or one write of a batch or a transaction. It makes at most one line of the
@@ -121,7 +120,8 @@ public final class RequestAudit {
         recorded = true;
         auditor.forget(this);
         String path = route.map(found -> found.path().toString()).orElse("");
-        Optional<String> subject = caller.flatMap(known -> known.identity().subject())
+        Optional<String> subject = caller.flatMap(known -> known.identity().person())
+                .map(Identity.Person::subject)
                 .or(() -> problem.map(refusal -> refusal.toJson().getString(CallerVerifier.SUBJECT)));
         AuditLine line = auditor.log()
                 .newLine(event)
@@ -132,9 +132,9 @@ public final class RequestAudit {
                 .with("method", method.name())
                 .with("route", path)
                 .with("action", action)
-                .with("key", key.or(this::lastCheckedKey).map(Bytes::text).orElseGet(() -> requestedKey(path)))
+                .with("key", key.or(this::lastCheckedKey).map(Bytes::text).orElseGet(this::requestedKey))
                 .with("lease_id", leaseId)
-                .with("worker", path.contains("{id}") ? pathVariable() : workers)
+                .with("worker", path.contains("{id}") ? Route.decodeIfValid(variable) : workers)
                 .with("users", users)
                 .with("status", status)
                 .with("problem", problem.map(known -> known.type().urn()).orElse(""))
@@ -161,25 +161,7 @@ public final class RequestAudit {
     }
 
     /** Finds the key of a request that did not reach its endpoint. */
-    private String requestedKey(String path) {
-        if (path.contains("{key}")) {
-            return pathVariable();
-        }
-        try {
-            QueryParameters parameters = QueryParameters.parse(query);
-            return Stream.of("key", "prefix")
-                    .filter(route.map(Route::parameters).orElse(Set.of())::contains)
-                    .flatMap(name -> parameters.get(name).stream())
-                    .findFirst()
-                    .orElse("");
-        } catch (ProblemException malformed) {
-            return "";
-        }
-    }
-
-    private String pathVariable() {
-        return StrictDecoding.percentDecode(variable)
-                .flatMap(StrictDecoding::decodeUtf8)
-                .orElse(variable);
+    private String requestedKey() {
+        return route.map(found -> found.keyNamedBy(variable, query)).orElse("");
     }
 }

@@ -47,7 +47,7 @@ public final class RequestMemory {
 
         /** Call this at most once. */
         public Ticket chargeTo(Caller caller) {
-            user = caller.user().name();
+            user = caller.payer();
             connections.share().add(user, ifLarge(heldBytes));
             return this;
         }

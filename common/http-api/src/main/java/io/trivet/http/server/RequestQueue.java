@@ -79,7 +79,6 @@ public final class RequestQueue {
     private long countedBytes;
     private int countedOperations;
     private int waiting;
-
     private boolean wakeScheduled;
 
     /** The most requests that may run, and their values' bytes. The most that may wait, and their memory. */
@@ -136,6 +135,9 @@ public final class RequestQueue {
     /** One piece of work, from its arrival to its end. */
     public final class Turn {
         private final Caller caller;
+        /** A check of a key can change the caller's payer, but a place must return to the share that it came from. */
+        private final String user;
+
         private final Work work;
         private final long arrivedAt = scheduler.nowMillis();
         private final long deadline;
@@ -146,6 +148,7 @@ public final class RequestQueue {
 
         private Turn(Caller caller, Work work, long timeoutMillis) {
             this.caller = caller;
+            this.user = caller.payer();
             this.work = work;
             this.deadline = arrivedAt + timeoutMillis;
             this.operations = work.operations;
@@ -220,12 +223,8 @@ public final class RequestQueue {
             }
         }
 
-        private String user() {
-            return caller.user().name();
-        }
-
         private FlowName name() {
-            return new FlowName(user(), work.kind);
+            return new FlowName(user, work.kind);
         }
 
         private long latestStart() {
@@ -267,13 +266,13 @@ public final class RequestQueue {
     /** Fails with a {@link ProblemException} if the work is refused. It has not started then. */
     public <T> Future<T> run(Caller caller, Work work, long timeoutMillis, Function<Turn, Future<T>> call) {
         Turn turn = new Turn(caller, work, timeoutMillis);
-        if (!lastUser.equals(turn.user()) && !lastUser.equals(FairShare.NO_USER)) {
+        if (!lastUser.equals(turn.user) && !lastUser.equals(FairShare.NO_USER)) {
             sharedUntil = turn.arrivedAt + SHARED_MILLIS;
         }
-        lastUser = turn.user();
+        lastUser = turn.user;
         FairShare reserved = reservedPlaces.get(work.kind);
-        if (reserved != null && reserved.tryTake(turn.user(), 1)) {
-            return Future.succeededFuture(turn).compose(call).andThen(done -> reserved.add(turn.user(), -1));
+        if (reserved != null && reserved.tryTake(turn.user, 1)) {
+            return Future.succeededFuture(turn).compose(call).andThen(done -> reserved.add(turn.user, -1));
         }
         return waiting == 0 && hasRoom() ? start(turn, call) : enqueue(turn).compose(now -> start(turn, call));
     }

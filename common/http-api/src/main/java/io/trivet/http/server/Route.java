@@ -6,6 +6,7 @@ import io.vertx.core.http.HttpMethod;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Connects a method and a path to an endpoint.
@@ -73,6 +74,29 @@ public record Route(
     /** The endpoint of such a route must check the keys with the {@link Caller}. */
     boolean needsKeyCheck() {
         return accessesKeys() || privilege == Privilege.KEYS;
+    }
+
+    /** Returns the key or prefix in a request's URL, or "" if there is none. It validates nothing. */
+    String keyNamedBy(String rawVariable, String rawQuery) {
+        if (path.text.contains("{key}")) {
+            return decodeIfValid(rawVariable);
+        }
+        try {
+            QueryParameters query = QueryParameters.parse(rawQuery);
+            return Stream.of("key", "prefix")
+                    .filter(parameters::contains)
+                    .flatMap(name -> query.get(name).stream())
+                    .findFirst()
+                    .orElse("");
+        } catch (ProblemException malformed) {
+            return "";
+        }
+    }
+
+    static String decodeIfValid(String rawVariable) {
+        return StrictDecoding.percentDecode(rawVariable)
+                .flatMap(StrictDecoding::decodeUtf8)
+                .orElse(rawVariable);
     }
 
     boolean mayNoticeDisconnect(String rawQuery) {

@@ -9,6 +9,7 @@ import io.trivet.http.server.EntityTags;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** Encodes the fields that several kinds of responses have in common, such as the metadata of a key. */
 public final class ResultJson {
@@ -47,24 +48,30 @@ public final class ResultJson {
         return putKey(new JsonObject().put(STATUS, 200), KeyMetadata.of(state), value);
     }
 
-    /** Adds the fields that a key has in every response. An absent key has only its time and its fencing number. */
     public static JsonObject putKey(JsonObject json, KeyMetadata metadata, Optional<Bytes> value) {
-        if (metadata.isPresent()) {
-            json.put("version", metadata.version())
-                    .put("etag", EntityTags.format(metadata.etag()))
-                    .put("size", metadata.size())
-                    .put("type", metadata.contentType());
-        }
-        putTimes(json, metadata.writtenAt(), metadata.expiresAt());
-        if (metadata.fencingNumber() > 0) {
-            json.put("fencing_number", metadata.fencingNumber());
-        }
-        value.ifPresent(bytes -> json.put("value", ValueJson.tagged(bytes)));
+        putKey(json::put, metadata, value);
         return json;
     }
 
-    static JsonObject putTimes(JsonObject json, long writtenAt, long expiresAt) {
-        json.put("modified_at", instant(writtenAt));
-        return expiresAt == KeyState.NEVER ? json : json.put("expires_at", instant(expiresAt));
+    /** Adds the fields that a key has in every response. An absent key has only its time and its fencing number. */
+    static void putKey(BiConsumer<String, Object> fields, KeyMetadata metadata, Optional<Bytes> value) {
+        if (metadata.isPresent()) {
+            fields.accept("version", metadata.version());
+            fields.accept("etag", EntityTags.format(metadata.etag()));
+            fields.accept("size", metadata.size());
+            fields.accept("type", metadata.contentType());
+        }
+        putTimes(fields, metadata.writtenAt(), metadata.expiresAt());
+        if (metadata.fencingNumber() > 0) {
+            fields.accept("fencing_number", metadata.fencingNumber());
+        }
+        value.ifPresent(bytes -> fields.accept("value", ValueJson.tagged(bytes)));
+    }
+
+    static void putTimes(BiConsumer<String, Object> fields, long writtenAt, long expiresAt) {
+        fields.accept("modified_at", instant(writtenAt));
+        if (expiresAt != KeyState.NEVER) {
+            fields.accept("expires_at", instant(expiresAt));
+        }
     }
 }

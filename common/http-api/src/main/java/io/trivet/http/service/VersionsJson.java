@@ -57,8 +57,8 @@ public final class VersionsJson {
     }
 
     private static JsonObject putVersion(JsonObject json, long writtenAt, long expiresAt, KeyState.Content content) {
-        return ResultJson.putTimes(json, writtenAt, expiresAt)
-                .put("type", content.mediaType())
+        ResultJson.putTimes(json::put, writtenAt, expiresAt);
+        return json.put("type", content.mediaType())
                 .put("value", ValueJson.tagged(content.value().orElseThrow()));
     }
 }

@@ -111,7 +111,7 @@ public final class LinkEndpoints {
             throw new ProblemException(
                     ProblemType.PLAN_REFUSED, "The two sites follow different plans. Run 'trivet sites' at both.");
         }
-        if (caller.user().role() != UserRole.SITE) {
+        if (caller.users().stream().noneMatch(user -> user.role() == UserRole.SITE)) {
             plan.prefixes().forEach(prefix -> caller.requireList(prefix.start()));
         }
     }

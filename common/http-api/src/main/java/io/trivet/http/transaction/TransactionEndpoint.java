@@ -116,7 +116,7 @@ public final class TransactionEndpoint implements Endpoint {
                 Math.max(1, deadline - nowMillis()),
                 id,
                 caller.timeline(),
-                user.name());
+                caller.author());
     }
 
     public static StoredLimit storedLimit(int maxValueBytes) {
