@@ -1,5 +1,6 @@
 package io.trivet.console;
 
+import io.trivet.auth.OidcSettings;
 import io.trivet.auth.Privilege;
 import io.trivet.core.Scheduler;
 import io.trivet.core.routing.GatewayRequest;
@@ -14,7 +15,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
+import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -32,6 +35,7 @@ public final class Console {
     private final LiveUpdates updates;
     private final GatewayServer server;
     private final ConsoleSettings settings;
+    private final Optional<URI> issuer;
     private final List<GatewayLoop> loops = new CopyOnWriteArrayList<>();
     private final EventLog eventLog;
     private final ProbeClientManager probes;
@@ -40,6 +44,7 @@ public final class Console {
     public Console(Vertx vertx, GatewayServer server, ConsoleSettings settings, Scheduler scheduler) {
         this.server = server;
         this.settings = settings;
+        this.issuer = server.signIn().map(OidcSettings.SignIn::issuer);
         this.updates = new LiveUpdates(server::runOnMainLoop, server.node().limits());
         this.scheduler = scheduler;
         this.cluster = server.mainLoop().backend().cluster();
@@ -61,10 +66,10 @@ public final class Console {
                 "about",
                 Route.Kind.STATUS,
                 request -> Future.succeededFuture(
-                        ApiResponse.json(200, settings.toJson(request.caller().user())))));
+                        ApiResponse.json(200, settings.toJson(request.caller().users())))));
         routes.add(route("events", Route.Kind.STATUS, this::subscribe).withParameters("probe"));
         routes.add(route("key", Route.Kind.DATA, keys).withParameters("key"));
-        new ConsolePage(vertx, settings.faultServer()).mount(routes.router());
+        new ConsolePage(vertx, settings.faultServer(), issuer).mount(routes.router());
     }
 
     private static Route route(String name, Route.Kind kind, Route.Endpoint endpoint) {

@@ -25,8 +25,8 @@ final class ConsolePage {
     private static final String PREFIX = "/console/";
     private static final String FILE = "(?:[a-z0-9-]+/)?[a-z0-9-]+\\.[a-z]+";
     /**
-     * The page may run only its own scripts, never parses text as markup, and connects only to this controller and the
-     * fault server. A stored value therefore cannot run as code.
+     * The page may run only its own scripts, never parses text as markup, and connects only to this controller, the
+     * fault server and the provider for sign-ins. A stored value therefore cannot run as code.
      */
     private static final String CONTENT_SECURITY_POLICY =
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "
@@ -37,12 +37,14 @@ final class ConsolePage {
     private final Map<String, String> securityHeaders;
     private final Map<String, StaticFile> cache = new HashMap<>();
 
-    ConsolePage(Vertx vertx, Optional<URI> faultServer) {
+    ConsolePage(Vertx vertx, Optional<URI> faultServer, Optional<URI> issuer) {
         this.vertx = vertx;
         this.securityHeaders = Map.of(
                 "Content-Security-Policy",
                         CONTENT_SECURITY_POLICY
-                                + faultServer.map(url -> " " + url).orElse(""),
+                                + faultServer.map(url -> " " + url).orElse("")
+                                + issuer.map(url -> " " + url.getScheme() + "://" + url.getRawAuthority())
+                                        .orElse(""),
                 "X-Content-Type-Options", "nosniff",
                 "Referrer-Policy", "no-referrer",
                 "Cross-Origin-Opener-Policy", "same-origin",

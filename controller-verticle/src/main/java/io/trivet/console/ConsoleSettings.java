@@ -51,9 +51,9 @@ public record ConsoleSettings(Optional<URI> faultServer, Optional<String> faultS
     }
 
     /** Only operators with all keys may cause faults. */
-    JsonObject toJson(User user) {
+    JsonObject toJson(List<User> users) {
         JsonObject json = new JsonObject();
-        if (!user.has(Privilege.ADMIN)) {
+        if (users.stream().noneMatch(user -> user.has(Privilege.ADMIN))) {
             return json;
         }
         faultServer.ifPresent(url -> json.put("fault_server", url.toString()));

@@ -116,8 +116,8 @@ final class ProbeClientManager {
 
     /** The clients cannot act for an operator who has only a certificate. */
     private static boolean mayProbe(Caller caller) {
-        User user = caller.user();
-        return user.has(Privilege.ADMIN) && (tokenOf(caller).isPresent() || user.equals(User.ANONYMOUS));
+        return caller.users().stream().anyMatch(user -> user.has(Privilege.ADMIN))
+                && (tokenOf(caller).isPresent() || caller.user().equals(User.ANONYMOUS));
     }
 
     private static Optional<String> tokenOf(Caller caller) {

@@ -37,7 +37,8 @@ final class ConsolePageTest {
     @BeforeEach
     void start(Vertx vertx) {
         Router router = Router.router(vertx);
-        new ConsolePage(vertx, Optional.of(URI.create(FAULT_SERVER))).mount(router);
+        new ConsolePage(vertx, Optional.of(URI.create(FAULT_SERVER)), Optional.of(URI.create("https://id.example/a;b")))
+                .mount(router);
         server = await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));
     }
 
@@ -98,7 +99,7 @@ final class ConsolePageTest {
     void thePolicyAllowsOnlyThisControllerAndTheFaultServer() throws Exception {
         String policy = get("/").headers().firstValue("Content-Security-Policy").orElseThrow();
         assertTrue(policy.contains("default-src 'none'"), policy);
-        assertTrue(policy.endsWith("connect-src 'self' " + FAULT_SERVER), policy);
+        assertTrue(policy.endsWith("connect-src 'self' " + FAULT_SERVER + " https://id.example"), policy);
         assertFalse(policy.contains("unsafe"), policy);
         assertFalse(policy.contains("*"), policy);
     }

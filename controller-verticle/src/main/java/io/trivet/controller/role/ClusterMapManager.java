@@ -2,6 +2,7 @@ package io.trivet.controller.role;
 
 import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.election.BallotGenerator;
+import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.consensus.leader.ReplicatedClusterMap;
 import io.trivet.core.consensus.protocol.ConsensusListener;
 import io.trivet.core.consensus.protocol.ReplicaEnvironment;
@@ -98,7 +99,11 @@ final class ClusterMapManager {
 
     /** Whether the map voters have accepted this controller as their leader. */
     boolean isLeading() {
-        return replicatedMap.filter(current -> current.leadership().isLeading()).isPresent();
+        return leadership().filter(Leadership::isLeading).isPresent();
+    }
+
+    Optional<Leadership> leadership() {
+        return replicatedMap.map(ReplicatedClusterMap::leadership);
     }
 
     private void tick() {

@@ -15,14 +15,13 @@ import java.util.random.RandomGenerator;
 /** Puts together the parts that bootstrap the cluster and maintain its map. */
 public final class Controller implements ControllerRole {
     private final ClusterNode node;
-    private final ClusterMembership membership;
     private final ControllerCandidacy candidacy;
     private final ClusterMapManager mapManager;
     private final ClusterBootstrap bootstrap;
 
     public Controller(ClusterBootstrap.Settings firstMap, Planner.Settings plan, ClusterNode node) {
         this.node = node;
-        this.membership = node.membership();
+        ClusterMembership membership = node.membership();
         NodeLoop scheduler = membership.loop();
         RandomGenerator random = scheduler.random();
         WorkerDiscovery discovery = new WorkerDiscovery(membership.nodeList());
@@ -47,12 +46,12 @@ public final class Controller implements ControllerRole {
 
     /** Names the workers for which the bootstrap still waits. */
     public Optional<String> missingVoters() {
-        return membership.maps().newest().isPresent() ? Optional.empty() : bootstrap.missingVoters();
+        return node.membership().maps().newest().isPresent() ? Optional.empty() : bootstrap.missingVoters();
     }
 
     @Override
     public void start() {
-        mapManager.start(membership::exitAsMisfit, node::onViolation);
+        mapManager.start(node.membership()::exitAsMisfit, node::onViolation);
     }
 
     @Override

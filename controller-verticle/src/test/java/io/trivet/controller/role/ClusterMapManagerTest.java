@@ -2,11 +2,14 @@ package io.trivet.controller.role;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.controller.role.ControllerFixture.TestController;
+import io.trivet.core.consensus.election.Leadership;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.WorkerInfo;
+import io.trivet.fixture.SelfCheckFailures;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -76,6 +79,25 @@ final class ClusterMapManagerTest {
         workers(4, 4);
         advance(5_000);
         assertEquals(4, controller.maps.newest().orElseThrow().workers().size());
+    }
+
+    @Test
+    void reportsAFailedSelfCheckAndLeadsAgainWithoutItsMemory() {
+        TestController controller = addController("c1");
+        workers(1, 3);
+        advance(3_000);
+        Leadership before = controller.mapManager.leadership().orElseThrow();
+        before.onViolation("has a bug");
+        assertEquals(
+                List.of("the leader of partition -1 under " + before.ballot() + " has a bug"),
+                SelfCheckFailures.take());
+        assertFalse(controller.mapManager.isLeading());
+
+        workers(4, 4);
+        advance(5_000);
+        assertNotSame(before, controller.mapManager.leadership().orElseThrow());
+        assertEquals(List.of("w1", "w2", "w3", "w4"), names(controller.map()));
+        assertEquals(List.of(), controller.exits);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.trivet.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
@@ -76,6 +77,11 @@ final class Chromium implements AutoCloseable {
         });
         page.navigate(url);
         return page;
+    }
+
+    /** Returns a window whose tabs share their cookies. Their problems are not recorded. */
+    BrowserContext newWindow() {
+        return browser.newContext();
     }
 
     /** Closes the page, and fails if any page has had a problem since the last call. */

@@ -166,6 +166,7 @@ final class ConsoleIT {
         assertThat(page.locator("#key-detail")).containsText("Changes by any client appear here immediately");
         screen.save("from the page", "Saved as version 1");
         assertThat(latestChange()).containsText("version 1: 13 bytes");
+        page.fill("#value", "too late");
         cluster.put("watched", "from outside");
         assertThat(latestChange()).containsText("version 2: 12 bytes");
         screen.save("too late", "Nothing was saved");
@@ -278,7 +279,8 @@ final class ConsoleIT {
         page.close();
         ExtraViewers viewers = ExtraViewers.connectTo(cluster.url());
         openPage(DESKTOP, ColorScheme.LIGHT);
-        screen.awaitHeadline("Too many console pages are open. Close one and try again.");
+        screen.awaitHeadline(
+                "The limit 'console-pages' is reached. Too many console pages are open. Close one and try again.");
         assertThat(page.locator("#live")).hasText("not live");
         viewers.disconnect();
         screen.awaitHealthy();

@@ -51,6 +51,10 @@ final class MinimalCluster implements AutoCloseable {
         return "http://127.0.0.1:" + cluster.httpPort(0);
     }
 
+    String controllerLog() throws IOException {
+        return Files.readString(directory.resolve("c1.log"));
+    }
+
     String workerUrl() {
         return "http://127.0.0.1:" + cluster.httpPort(1);
     }

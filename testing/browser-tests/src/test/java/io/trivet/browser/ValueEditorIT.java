@@ -170,10 +170,28 @@ final class ValueEditorIT {
     }
 
     @Test
+    void followsTheChangesOfOtherClients() {
+        store("text/csv", "a");
+        screen.openKey(KEY);
+
+        store("text/csv", "theirs");
+        assertThat(page.locator("#value")).hasValue("theirs");
+        screen.save("mine", "Saved as version");
+
+        page.request().delete(address());
+        assertThat(message()).containsText("The key was deleted");
+        assertThat(page.locator("#value")).hasValue("");
+    }
+
+    @Test
     void overwritesAnotherClientsChangeOnlyAfterShowingIt() {
         store("text/csv", "a");
         screen.openKey(KEY);
+        page.fill("#value", "mine");
         store("text/csv", "theirs");
+        assertThat(message()).containsText("The key has changed since you read it.");
+        assertThat(page.locator("#value")).hasValue("mine");
+
         screen.save("mine", "Nothing was saved");
         assertThat(page.locator(".edit-conflict pre")).hasText("theirs");
         assertEquals("theirs", page.request().get(address()).text());
@@ -222,6 +240,8 @@ final class ValueEditorIT {
     @Test
     void typingDuringAReadKeepsTheTextAndTheStoredValue() {
         store("text/csv", "a");
+        // Without a watch, the page reads only after the click.
+        page.route(url -> url.contains("/v1/watch"), unanswered -> {});
         screen.openKey(KEY);
         store("text/csv", "theirs");
         List<Route> held = new ArrayList<>();
@@ -267,6 +287,7 @@ final class ValueEditorIT {
     void keepsTheEditIfTheKeyHasExpired() {
         store("text/csv", "a");
         screen.openKey(KEY);
+        page.fill("#value", "typed");
         touch("1ms");
         page.waitForCondition(() -> page.request().get(address()).status() == 404);
         screen.save("typed", "Nothing was saved");

@@ -1,48 +1,19 @@
 // HTTP requests to this controller. Asks the user for the token if the cluster needs one.
 
-const TOKEN_STORAGE_KEY = "trivet-token";
-let pendingPrompt;
-
-export const tokenChanges = new EventTarget();
-
-function token() {
-  return sessionStorage.getItem(TOKEN_STORAGE_KEY);
-}
+import { promptForToken, token } from "./session.js";
 
 /** Header values allow only one-byte characters, so each UTF-8 byte becomes one character. */
 function asHeaderValue(text) {
   return String.fromCharCode(...new TextEncoder().encode(text));
 }
 
-/** Concurrent requests share one dialog. */
-function promptForToken(refusal) {
-  pendingPrompt ??= new Promise((resolve) => {
-    const dialog = document.getElementById("token-dialog");
-    const input = document.getElementById("token-input");
-    const message = document.getElementById("token-refused");
-    message.hidden = refusal === undefined;
-    message.textContent = refusal ?? "";
-    dialog.addEventListener("close", () => {
-      sessionStorage.setItem(TOKEN_STORAGE_KEY, input.value.trim());
-      input.value = "";
-      pendingPrompt = undefined;
-      resolve();
-      tokenChanges.dispatchEvent(new Event("change"));
-    }, { once: true });
-    dialog.showModal();
-  });
-  return pendingPrompt;
-}
-
-export function signOut() {
-  sessionStorage.removeItem(TOKEN_STORAGE_KEY);
-  location.reload();
-}
-
 /** Never asks for a token, so it suits requests that the page repeats in the background. */
-export function send(path, options = {}) {
+export async function send(path, options = {}) {
+  return sendWith(await token(), path, options);
+}
+
+function sendWith(sentToken, path, options) {
   const headers = new Headers(options.headers);
-  const sentToken = token();
   if (sentToken) {
     headers.set("Authorization", `Bearer ${asHeaderValue(sentToken)}`);
   }
@@ -50,8 +21,8 @@ export function send(path, options = {}) {
 }
 
 export async function call(path, options = {}) {
-  const sentToken = token();
-  const response = await send(path, options);
+  const sentToken = await token();
+  const response = await sendWith(sentToken, path, options);
   const problem = [401, 403].includes(response.status) ? await response.clone().json().catch(() => ({})) : {};
   // The token of a linked site is valid, but it cannot open the console.
   const isSite = path === "/v1/whoami" && response.status === 403;
@@ -59,8 +30,8 @@ export async function call(path, options = {}) {
     return response;
   }
   // Another request may have prompted for a new token in the meantime.
-  if (sentToken === token()) {
-    await promptForToken(sentToken || isSite ? problem.detail : undefined);
+  if (sentToken === await token()) {
+    await promptForToken(sentToken || isSite ? problem.detail : undefined, problem.sign_in);
   }
   return call(path, options);
 }

@@ -10,6 +10,7 @@ import { whileVisible } from "./while-visible.js";
 const MAX_CHANGES = 12;
 const LABELS = { put: "written", delete: "deleted", expire: "expired", reset: "changes may be missing here" };
 
+/** Also calls `onChange` when a stream begins, because the key may have changed just before. */
 export function watchKey(key, root, onChange) {
   const list = h("ol", { class: "changes" });
   const note = h("p", { class: "soft small", role: "status" });
@@ -20,6 +21,7 @@ export function watchKey(key, root, onChange) {
     lastEventId = event.id ?? lastEventId;
     if (event.name === "ready") {
       setText(note, "Changes by any client appear here immediately.");
+      onChange();
     } else if (event.name in LABELS) {
       add(event.name, JSON.parse(event.data));
     }

@@ -26,6 +26,10 @@ export function openKey(store, key, root, onChange) {
   let loaded;
   let savedText = "";
   let latestRequest = 0;
+  let latestReplicaRequest;
+  let runningRequest;
+  let mayBeOutdated = false;
+  let following;
   const path = `/v1/kv/${encodeURIComponent(key)}`;
   const value = h("textarea", { id: "value", "aria-label": "Value", spellcheck: "false", readonly: isReadOnly, oninput: checkJson });
   const jsonLine = h("p", { class: "json-error small", role: "status" });
@@ -55,6 +59,7 @@ export function openKey(store, key, root, onChange) {
     replicaView?.refresh();
     versionView.refresh();
     historyView.onChange();
+    follow();
   });
   setLoaded({ readOnlyReason: "The value has not been read" });
   checkJson();
@@ -83,6 +88,11 @@ export function openKey(store, key, root, onChange) {
   async function read(worker = "") {
     const before = value.value;
     const from = worker && `?consistency=local&worker=${encodeURIComponent(worker)}`;
+    if (from !== "") {
+      // The user wants to see this replica, so only a later change may replace its value.
+      latestReplicaRequest = latestRequest + 1;
+      mayBeOutdated = false;
+    }
     await runWithStatus("Reading …", () => load(path + from), (found) => {
       if (found === NO_VALUE && from !== "") {
         // Other replicas may have a value. Saving now would lose its content type and TTL.
@@ -104,6 +114,38 @@ export function openKey(store, key, root, onChange) {
     });
     replicaView?.refresh();
     historyView.refresh();
+  }
+
+  function follow() {
+    mayBeOutdated = true;
+    following ??= followStoredValue().finally(() => { following = undefined; });
+  }
+
+  /** Shows the changes of other clients, but never replaces typed text. Reads one at a time, however busy the key is. */
+  async function followStoredValue() {
+    while (mayBeOutdated) {
+      mayBeOutdated = false;
+      const requestNumber = latestRequest;
+      await runningRequest;
+      const found = await load(path).catch((failure) => ({ failure }));
+      if (requestNumber !== latestRequest) {
+        mayBeOutdated ||= latestRequest !== latestReplicaRequest;
+      } else if ((found.failure !== undefined || found.etag !== loaded.etag) && editConflict.hidden) {
+        statusLine.classList.toggle("error", found.failure !== undefined || hasUnsavedText());
+        setText(statusLine, applyChange(found));
+      }
+    }
+  }
+
+  function applyChange(found) {
+    if (found.failure !== undefined) {
+      return `This value may be outdated. ${found.failure.message}`;
+    }
+    if (hasUnsavedText()) {
+      return "The key has changed since you read it. Save shows the stored value, and Reload discards your text.";
+    }
+    const description = edit(found);
+    return found === NO_VALUE ? "The key was deleted or has expired." : description;
   }
 
   /** Puts a value into the text area, and returns the text for the status line. */
@@ -129,7 +171,7 @@ export function openKey(store, key, root, onChange) {
       h("pre", { class: "mono", tabindex: "0" }, stored.text),
       h("div", { class: "actions" },
         isEditable && actionButton("Overwrite", () => write(stored)),
-        actionButton("Discard my text", () => runWithStatus("Reading …", async () => stored, edit))));
+        actionButton("Discard my text", () => runWithStatus("Reading …", async () => stored, edit).then(follow))));
   }
 
   function setValue(text) {
@@ -209,7 +251,8 @@ export function openKey(store, key, root, onChange) {
     statusLine.classList.remove("error");
     setText(statusLine, progressText);
     let failure;
-    const result = await request().catch((thrown) => { failure = thrown; });
+    runningRequest = request().catch((thrown) => { failure = thrown; });
+    const result = await runningRequest;
     if (requestNumber === latestRequest) {
       statusLine.classList.toggle("error", failure !== undefined);
       setText(statusLine, failure === undefined ? onSuccess(result) : failure.message);

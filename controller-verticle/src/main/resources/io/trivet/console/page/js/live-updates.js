@@ -36,7 +36,7 @@ export function subscribeToUpdates(store) {
   const stream = whileVisible(async (signal) => {
     const wantedProbes = store.get("wants-probes");
     const end = await listen(signal).catch(() => "lost");
-    setConnection(document.hidden || wantedProbes !== store.get("wants-probes") ? "away" : end);
+    setConnection(document.hidden || signal.reason === "renewal" || wantedProbes !== store.get("wants-probes") ? "away" : end);
   });
   store.on(["wants-probes"], stream.reconnect);
 

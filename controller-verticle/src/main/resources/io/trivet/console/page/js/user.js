@@ -1,19 +1,22 @@
 // The user of this page. The page hides what the user may not do; the controller enforces it.
 
-import { json, signOut, tokenChanges } from "./api.js";
+import { json } from "./api.js";
 import { setText } from "./dom.js";
+import { signOut, tokenChanges } from "./session.js";
 
 const RETRY_MILLIS = 1000;
 
-/** Resolves to the user. Retries, because the controller may be starting. */
+/** Resolves to the `users` of the token, with all their prefixes in `read` and `write`. Retries, because the controller may be starting. */
 export async function signIn(store, button, note) {
   async function load() {
-    const { name, role, read, write, authenticated_by: method } = await json("/v1/whoami");
+    const { users, person, authenticated_by: method } = await json("/v1/whoami");
     const hasToken = method !== "certificate";
     button.hidden = method === "none";
     button.disabled = !hasToken;
-    setText(button, `${name}, ${role}${hasToken ? " · Sign out" : ""}`);
-    return { name, role, read, write };
+    const labels = users.map(({ name, role }) => `${name}, ${role}`);
+    setText(button, [person, ...labels, hasToken && "Sign out"].filter(Boolean).join(" · "));
+    const all = (action) => [...new Set(users.flatMap((each) => each[action]))];
+    return { users, read: all("read"), write: all("write") };
   }
 
   /** Nothing that the previous user has loaded may stay on the page. After a failure, the next change checks again. */
@@ -38,11 +41,11 @@ export async function signIn(store, button, note) {
 
 /** Other users see only their keys, locks and quotas. */
 export function mayMonitor(store) {
-  return ["viewer", "operator"].includes(store.get("user").role);
+  return store.get("user").users.some(({ role }) => ["viewer", "operator"].includes(role));
 }
 
 export function mayAdminister(store) {
-  return store.get("user").role === "operator" && may(store, "read", "") && may(store, "write", "");
+  return store.get("user").users.some(({ role, read, write }) => role === "operator" && read.includes("") && write.includes(""));
 }
 
 /** The action is "read" or "write". */

@@ -1,6 +1,8 @@
 // Keeps a stream open only while the page is visible. A browser allows six connections per host across all tabs, and
 // the probe clients keep writing as long as a stream is open.
 
+import { tokenChanges } from "./session.js";
+
 // Long enough to type a command elsewhere and come back.
 const CLOSE_AFTER_HIDDEN_MILLIS = 15000;
 const RECONNECT_MILLIS = 1000;
@@ -25,12 +27,17 @@ export function whileVisible(open) {
     }
   }
 
+  // A node would end the stream when its old token expires.
+  const onRenewal = () => abort.abort("renewal");
+
+  tokenChanges.addEventListener("renew", onRenewal);
   document.addEventListener("visibilitychange", onVisibilityChange);
   run();
   return {
     reconnect: () => abort.abort(),
     stop() {
       stopped = true;
+      tokenChanges.removeEventListener("renew", onRenewal);
       document.removeEventListener("visibilitychange", onVisibilityChange);
       clearTimeout(timer);
       abort.abort();
