@@ -1,9 +1,8 @@
 """A shop with live prices, a visit counter and a report under a lock. Each instance registers its address."""
 
-import asyncio
 import logging
 import os
-from contextlib import asynccontextmanager, suppress
+from contextlib import asynccontextmanager
 from uuid import uuid4
 
 from fastapi import FastAPI, Request
@@ -17,26 +16,10 @@ log = logging.getLogger("shop")
 db = AsyncTrivet(timeout=20)
 
 
-async def stay_registered() -> None:
-    """A long outage costs this instance its key, so it then registers a new one."""
-    while True:
-        try:
-            async with db.put_owned(f"shop/instances/{uuid4()}", ADDRESS) as registration:
-                await registration.lost.wait()
-        except TrivetError as error:
-            log.warning("This instance is not registered, and tries again: %s", error)
-            await asyncio.sleep(1)
-
-
 @asynccontextmanager
 async def lifespan(app: FastAPI):
-    async with db, db.view("shop/prices/") as prices:
-        registration = asyncio.create_task(stay_registered())
+    async with db, db.view("shop/prices/") as prices, db.register(f"shop/instances/{uuid4()}", ADDRESS):
         yield {"prices": prices}
-        # The cancellation leaves the block in stay_registered, which deletes the key.
-        registration.cancel()
-        with suppress(asyncio.CancelledError):
-            await registration
 
 
 app = FastAPI(lifespan=lifespan)

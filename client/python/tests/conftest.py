@@ -15,7 +15,16 @@ from uuid import uuid4
 import pytest
 import urllib3
 
-from trivet import AsyncBatch, AsyncLease, AsyncTransaction, AsyncTrivet, AsyncView, AsyncWatch, Trivet
+from trivet import (
+    AsyncBatch,
+    AsyncLease,
+    AsyncRegistration,
+    AsyncTransaction,
+    AsyncTrivet,
+    AsyncView,
+    AsyncWatch,
+    Trivet,
+)
 from trivet._transport import Request, Transport
 
 Connect = Callable[..., Trivet]
@@ -34,7 +43,7 @@ class Bridge:
 
         if inspect.isawaitable(result):
             result = asyncio.run_coroutine_threadsafe(complete(result), self.loop).result()
-        twins = AsyncBatch | AsyncLease | AsyncTransaction | AsyncTrivet | AsyncView | AsyncWatch
+        twins = AsyncBatch | AsyncLease | AsyncRegistration | AsyncTransaction | AsyncTrivet | AsyncView | AsyncWatch
         return Bridge(result, self.loop) if isinstance(result, twins) or inspect.isasyncgen(result) else result
 
     def __getattr__(self, name: str) -> Any:

@@ -107,7 +107,7 @@ def test_a_bad_argument_fails_before_any_request(connect: Connect, call: Callabl
         call(closed)
 
 
-@pytest.mark.parametrize("name", ["urls", "token", "cacert", "cert", "key"])
+@pytest.mark.parametrize("name", ["urls", "token", "token_file", "cacert", "cert", "key"])
 def test_an_error_never_repeats_a_secret(name: str) -> None:
     options: dict[str, Any] = {"urls": "https://a", "cert": "tls.crt", name: "https://ann:s3cret@a:\nport"}
     with pytest.raises(ValueError) as caught:

@@ -5,13 +5,17 @@ import subprocess
 import sys
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Any
 from unittest import mock
 
 import pytest
 from conftest import Connect, Proxy, await_that
 
 from trivet import BatchError, DiskFullError, LockLostError, NotDoneError, OutcomeUnknownError, Trivet
+from trivet._lease import KeyLease
+from trivet._transport import Request
 
 
 @pytest.mark.parametrize("fault", [None, 502, 503])
@@ -91,6 +95,24 @@ def test_each_call_asks_for_its_token_and_headers(connect: Connect, proxy: Proxy
         with pytest.raises(NotDoneError) as caught:
             client.put(key, "x")
     assert (caught.value.type, type(caught.value.__cause__)) == ("no-token", IndexError)
+
+
+def test_the_token_follows_its_file(proxy: Proxy, key: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    token, file = os.environ.get("TRIVET_TOKEN", "unused"), tmp_path / "token"
+    monkeypatch.delenv("TRIVET_TOKEN", raising=False)
+    monkeypatch.setenv("TRIVET_TOKEN_FILE", str(file))
+    file.write_text("old\n")
+    with Trivet(proxy.url, timeout=25) as client:
+        for content in (f"{token}\n", ""):
+            file.write_text(content)
+            monkeypatch.setattr(time, "monotonic", lambda now=time.monotonic: now() + 2)
+            assert client.get(key) is None
+            assert proxy.headers["Authorization"] == f"Bearer {token}"
+
+
+def test_an_empty_token_does_not_hide_a_token_file() -> None:
+    with pytest.raises(ValueError, match="not both"):
+        Trivet(token="", token_file="token")
 
 
 @pytest.mark.parametrize(
@@ -199,3 +221,57 @@ with trivet.Trivet(timeout=25) as db, db.lock("a", prefix="{key}") as lease:
 """
     environment = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}
     subprocess.run([sys.executable, "-c", program], env=environment, check=True, timeout=60)
+
+
+def test_a_registration_returns_after_another_instance(db: Trivet, key: str) -> None:
+    with db.register(key, "me", lease=2) as registration:
+        db.put(key, "rival")
+        await_that(lambda: "Another instance" in str(registration.error))
+        assert db.snapshot(key)[key].text == "rival"
+        db.delete(key)
+        await_that(lambda: registration.error is None)
+        assert db.snapshot(key)[key].text == "me"
+    await_that(lambda: db.get(key) is None)
+
+
+def test_a_registration_recognizes_its_own_key(proxied: Trivet, proxy: Proxy, other: Trivet, key: str) -> None:
+    """The key never expires here, so the registration must find out that it has created the key."""
+    proxy.faults = iter([None, {"type": "unauthenticated", "status": 401}])
+    with proxied.register(key, "me", lease=3600) as registration:
+        assert isinstance(registration.error, OutcomeUnknownError)
+        await_that(lambda: registration.error is None)
+    assert other.get(key) is None
+
+
+def test_a_repeated_answer_is_not_ownership(
+    proxied: Trivet, proxy: Proxy, other: Trivet, key: str, caplog: pytest.LogCaptureFixture
+) -> None:
+    def faults() -> Iterator[dict[str, Any] | None]:
+        yield None
+        other.put(key, "rival")
+        yield {"type": "unauthenticated", "status": 401}
+
+    proxy.faults = faults()
+    with caplog.at_level("INFO", "trivet"), proxied.register(key, "me", lease=3600) as registration:
+        await_that(lambda: "Another instance" in str(registration.error))
+    assert "is registered" not in caplog.text
+
+
+def test_a_release_does_not_use_an_old_etag(other: Trivet, key: str) -> None:
+    with other.register(key, "me", lease=3600) as registration:
+        registration._shared._lease._started_at -= 7200
+    assert other.get(key)
+
+
+def test_a_registration_replaces_a_key_that_outlasts_its_lease(db: Trivet, other: Trivet, key: str) -> None:
+    outage = mock.patch.object(KeyLease, "_renewal", lambda lease: Request("GET", "/v1/no-such-path"))
+    with outage, db.register(key, "me", lease=2):
+        other.touch(key, 3600)
+        first = other.snapshot(key)[key].etag
+        await_that(lambda: (entry := other.get(key)) and entry.etag != first)
+
+
+def test_a_registration_fails_at_once_without_its_permission(proxied: Trivet, proxy: Proxy, key: str) -> None:
+    proxy.faults = iter([{"type": "key-not-allowed", "status": 403}])
+    with pytest.raises(NotDoneError):
+        proxied.register(key, "me")

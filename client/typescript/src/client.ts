@@ -9,8 +9,9 @@ import type { Lease } from "./lease.js";
 import { LockLease, type LockOptions } from "./lock.js";
 import type { Reply } from "./node.js";
 import { Transaction, type WriteResult } from "./operations.js";
-import { KeyLease, type OwnedOptions } from "./owned.js";
+import { type Creation, KeyLease, type OwnedOptions } from "./owned.js";
 import { addUp, type RangeOptions, rangeQuery, Reader } from "./reader.js";
+import { type RegisterOptions, Registration } from "./registration.js";
 import type { TrivetOptions } from "./settings.js";
 import { View } from "./view.js";
 import { Watch, type WatchOptions } from "./watch.js";
@@ -156,7 +157,23 @@ export class Trivet extends Reader implements AsyncDisposable {
    */
   async putOwned(key: string, value: string | Uint8Array, options: OwnedOptions = {}): Promise<Lease> {
     if (this.#closing) throw closedError();
-    return new KeyLease(this.#cluster, this.#leases, key, value, options).acquire(options.signal);
+    const lease = new KeyLease(this.#cluster, this.#leases, key, value, options);
+    return lease.acquire(options.signal).catch((error: unknown) => {
+      throw unrepeatable(error, "Nobody renews the key, so it expires with its lease.");
+    });
+  }
+
+  /**
+   * Keeps an owned key, and creates it again after each loss. It never replaces the key of another instance. The call
+   * returns after the first attempt, and fails only for a mistake such as a missing permission.
+   */
+  async register(key: string, value: string | Uint8Array, options: RegisterOptions = {}): Promise<Registration> {
+    if (this.#closing) throw closedError();
+    const { onChange, ...owned } = options;
+    const { body, type } = args.putFields(value, options, ["leaseMs", "onChange", "signal"]);
+    const newLease = (creation: Creation) =>
+      new KeyLease(this.#cluster, this.#leases, key, body, { ...owned, contentType: type }, creation);
+    return new Registration(key, newLease, () => this.#closing, onChange).start(options.signal);
   }
 
   /** Runs `work` under the lock, and releases it. Fails with a `LockLostError` if the lock was lost meanwhile. */

@@ -12,6 +12,7 @@ export type { LockOptions } from "./lock.js";
 export type { Results, Transaction, WriteResult } from "./operations.js";
 export type { OwnedOptions } from "./owned.js";
 export type { ListOptions, RangeOptions, WaitOptions } from "./reader.js";
+export type { RegisterOptions, Registration } from "./registration.js";
 export type { TrivetOptions } from "./settings.js";
 export type { Snapshot } from "./snapshot.js";
 export type { Change, View } from "./view.js";

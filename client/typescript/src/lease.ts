@@ -79,7 +79,7 @@ export abstract class Lease implements AsyncDisposable {
   }
 
   /** @internal */
-  async acquire(signal: AbortSignal | undefined): Promise<Lease> {
+  async acquire(signal: AbortSignal | undefined): Promise<this> {
     this.#openLeases.add(this);
     const stopListening = onAbort(signal ? [signal] : [], () => this.#end(signal?.reason));
     try {
@@ -118,6 +118,11 @@ export abstract class Lease implements AsyncDisposable {
   #end(reason?: unknown): void {
     this.#timers.forEach(clearTimeout);
     this.#ended.abort(reason);
+  }
+
+  /** Whether a further lease has passed since the loss. */
+  protected isLongOver(): boolean {
+    return this.fencingNumber !== 0 && this.#msUntil(HELD_PART + 1) <= 0;
   }
 
   protected isUsable(grant: Grant): boolean {

@@ -1,7 +1,7 @@
 import { check, putFields } from "./arguments.js";
 import type { Call, Cluster } from "./cluster.js";
 import { ConditionFailedError } from "./errors.js";
-import { unrepeatable, WriteCertainty } from "./idempotency.js";
+import { WriteCertainty } from "./idempotency.js";
 import { ABANDON_MS, expiredError, type Grant, Lease, type LeaseOptions } from "./lease.js";
 import type { Reply } from "./node.js";
 import { keyPath } from "./wire.js";
@@ -10,9 +10,18 @@ export interface OwnedOptions extends LeaseOptions {
   contentType?: string | undefined;
 }
 
+/** How a registration creates its key. The key must be absent, or have the `etag` of that registration's lost lease. */
+export interface Creation {
+  etag?: string | undefined;
+  /** By this time the old key has expired, and a new cluster could repeat its ETag. */
+  etagUntil?: number;
+  idempotencyKey?: string | undefined;
+}
+
 /** Every request requires the owner's ETag, so not even a late request can harm a successor. */
 export class KeyLease extends Lease {
   readonly #put: { body: Buffer; type: string };
+  readonly #creation: Creation;
   #etag: string | undefined;
 
   constructor(
@@ -21,19 +30,27 @@ export class KeyLease extends Lease {
     key: string,
     value: string | Uint8Array,
     options: OwnedOptions,
+    creation: Creation = {},
   ) {
     super(cluster, openLeases, key, options);
     check(!("ttlMs" in options), "An owned key has no 'ttlMs'. Use 'leaseMs'.");
     this.#put = putFields(value, options, ["leaseMs", "signal"]);
+    this.#creation = creation;
+  }
+
+  get replacement(): Creation {
+    return { etag: this.#etag, etagUntil: performance.now() + this.leaseMs };
   }
 
   get condition(): object {
     return { key: this.key, if_match: this.#etag };
   }
 
-  protected async requestGrant(): Promise<Grant> {
+  /** Sends the write, but does not start the renewals. */
+  write(): Promise<Grant> {
     // The lease counts from before the first attempt, because a retry may only repeat that attempt's answer.
     const startedAt = performance.now();
+    const { etag, idempotencyKey } = this.#creation;
     const decode = ({ message: { headers } }: Reply) => {
       const fencingNumber = Number(headers["trivet-fencing-number"]);
       check(headers.etag !== undefined && Number.isSafeInteger(fencingNumber), "A key must have both of these.");
@@ -41,12 +58,14 @@ export class KeyLease extends Lease {
       return { fencingNumber, startedAt };
     };
     const { body, type } = this.#put;
-    const headers = { "content-type": type, "if-none-match": "*" };
-    const write = new WriteCertainty(this.cluster.keys);
+    const headers = { "content-type": type, "if-match": etag, "if-none-match": etag ? undefined : "*" };
+    const write = new WriteCertainty(this.cluster.keys, idempotencyKey);
     const call = { path: keyPath(this.key), query: { ttl: `${this.leaseMs}ms` }, headers, body, write, decode };
-    const grant = await this.cluster.call({ ...call, method: "PUT", signal: this.signal }).catch((error: unknown) => {
-      throw unrepeatable(error, "Nobody renews the key, so it expires with its lease.");
-    });
+    return this.cluster.call({ ...call, method: "PUT", signal: this.signal });
+  }
+
+  protected async requestGrant(): Promise<Grant> {
+    const grant = await this.write();
     if (this.isUsable(grant)) return grant;
     await this.sendRelease(ABANDON_MS);
     throw expiredError();
@@ -57,7 +76,8 @@ export class KeyLease extends Lease {
   }
 
   protected async requestRelease(call: Partial<Call<unknown>>): Promise<unknown> {
-    return this.#etag && this.#ifOwned("DELETE", call);
+    // A new cluster could repeat the ETag of a key that has expired.
+    return this.#etag && !this.isLongOver() && this.#ifOwned("DELETE", call);
   }
 
   async #ifOwned(method: "POST" | "DELETE", call: Partial<Call<unknown>>): Promise<number | undefined> {

@@ -1,4 +1,5 @@
-import { accessSync, constants, readFileSync, realpathSync } from "node:fs";
+import { accessSync, constants, readFileSync, realpathSync, statSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { createSecureContext } from "node:tls";
@@ -10,6 +11,8 @@ export interface TrivetOptions {
   urls?: string | readonly string[] | undefined;
   /** Your token, or a function that each call asks for the present token. */
   token?: string | (() => string | Promise<string>) | undefined;
+  /** The path of a file with your token. The client notices a new token within a second. */
+  tokenFile?: string | undefined;
   /** The authorities to trust instead of Node's, as PEM text or as the path of a PEM file. */
   cacert?: string | undefined;
   /** Your client certificate, in one of the same forms. */
@@ -31,7 +34,7 @@ interface ClientFile {
 const NO_FILE: ClientFile = { urls: ["http://127.0.0.1:8000"] };
 
 export function settingsOf(options: TrivetOptions) {
-  checkOptions(options, ["urls", "token", "cacert", "cert", "key", "timeoutMs", "headers"]);
+  checkOptions(options, ["urls", "token", "tokenFile", "cacert", "cert", "key", "timeoutMs", "headers"]);
   const variable = (name: string) => process.env[`TRIVET_${name}`] || undefined;
   const found = readClientFile();
   const urls = checkUrls(options.urls ?? variable("URL") ?? found.urls);
@@ -40,10 +43,28 @@ export function settingsOf(options: TrivetOptions) {
   const { cacert = variable("CACERT") ?? file.cacert, cert = variable("CERT"), key = variable("KEY") } = options;
   check(!cert === !key, "A client certificate needs both 'cert' and 'key'.");
   const tls = createSecureContext({ ca: pem("cacert", cacert), cert: pem("cert", cert), key: pem("key", key) });
-  let { token = variable("TOKEN") } = options;
-  if (file.tokenFile && !cert) token ??= read("the client file's 'token_file'", file.tokenFile);
+  check(options.token === undefined || !options.tokenFile, "Give either 'token' or 'tokenFile', not both.");
+  let { token = options.tokenFile ? undefined : variable("TOKEN") } = options;
+  const tokenFile = options.tokenFile || variable("TOKEN_FILE") || (!cert && file.tokenFile);
+  if (tokenFile) token ??= followTokenFile(resolve(tokenFile));
   if (token && typeof token !== "function") token = checkHeader("token", token.trim());
   return { urls, tls, token };
+}
+
+/** Returns a function that reads the file at most once a second. A named pipe can be read only once. */
+function followTokenFile(path: string): TrivetOptions["token"] {
+  const parse = (text: string) => checkHeader("tokenFile", text.trim());
+  const first = parse(read("the token file", path));
+  if (!statSync(path).isFile()) return first;
+  const load = async () => parse(await readFile(path, "utf8"));
+  let [token, readAt] = [Promise.resolve(first), performance.now()];
+  return () => {
+    if (performance.now() < readAt + 1_000) return token;
+    readAt = performance.now();
+    // The last token stays, because the file can be absent or empty while a program replaces it.
+    token = token.then((last) => load().catch(() => last));
+    return token;
+  };
 }
 
 function checkUrls(urls: string | readonly string[]): string[] {

@@ -90,6 +90,7 @@ test("never repeats a secret in an error", () => {
   const secret = "-----BEGIN\ns3cret";
   const mistakes = [
     { token: secret },
+    { tokenFile: secret },
     { cacert: secret },
     { cert: secret, key: "a" },
     { cert: "/dev/null", key: secret },

@@ -1,9 +1,11 @@
 import assert from "node:assert/strict";
 import { EventEmitter, once } from "node:events";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import http from "node:http";
+import { tmpdir } from "node:os";
 import { test } from "node:test";
 import { BatchError, type Lease, LockLostError, NotDoneError, OutcomeUnknownError } from "../src/index.js";
-import type { Trivet, WatchEvent } from "../src/index.js";
+import type { Trivet, TrivetError, WatchEvent } from "../src/index.js";
 import { connect, type Exchange, listen, proxy, realSetInterval } from "./fixtures.js";
 
 const increments = {
@@ -82,6 +84,23 @@ test("asks for the token and the headers of each call", async (t) => {
   for (const expected of [/Bearer a trace/, /Bearer b trace/]) await assert.rejects(db.get(key), expected);
   await assert.rejects(db.get(key, { signal: AbortSignal.timeout(10) }), { name: "TimeoutError" });
   await assert.rejects(connect(t, { urls, token, timeoutMs: 100 }).db.put(key, ""), { name: "NotDoneError" });
+});
+
+test("follows the token file, and keeps the last token while that file is empty", async (t) => {
+  const folder = mkdtempSync(`${tmpdir()}/trivet-`);
+  t.after(() => rmSync(folder, { recursive: true }));
+  let now = 0;
+  t.mock.method(performance, "now", () => (now += 1_000));
+  const tokenFile = `${folder}/token`;
+  writeFileSync(tokenFile, "old\n");
+  const urls = await proxy(t, (each) => each.refuse(400, `${each.request.headers.authorization}`));
+  const { db, key } = connect(t, { urls, tokenFile });
+  assert.throws(() => connect(t, { tokenFile, token: "" }), /not both/);
+  await assert.rejects(db.get(key), /Bearer old/);
+  for (const content of ["new\n", ""]) {
+    writeFileSync(tokenFile, content);
+    await assert.rejects(db.get(key), /Bearer new/);
+  }
 });
 
 test("keeps the keys of a view during an outage", async (t) => {
@@ -264,4 +283,63 @@ test("removes an owned key whose lease was over before it was confirmed", async 
   assert.ok(error instanceof NotDoneError);
   assert.equal(error.problem.type, "lease-expired");
   assert.deepEqual(methods, ["PUT", "DELETE"]);
+});
+
+/** Returns the option `onChange`, and a function that awaits its next report of this type. */
+function reports() {
+  const events = new EventEmitter();
+  const onChange = (error?: TrivetError) => events.emit(error?.problem.type ?? "registered");
+  return { onChange, next: (type: string) => once(events, type) };
+}
+
+test("registers again after another instance, and leaves its key alone", async (t) => {
+  const { db, key } = connect(t);
+  const { onChange, next } = reports();
+  await using registration = await db.register(key, "me", { leaseMs: 2_000, onChange });
+  await Promise.all([next("precondition-failed"), db.put(key, "rival")]);
+  assert.match(String(registration.error), /Another instance/);
+  assert.equal((await db.get(key))?.text(), "rival");
+  await Promise.all([next("registered"), db.delete(key)]);
+  assert.equal((await db.get(key))?.text(), "me");
+});
+
+test("registers with a write whose outcome was unknown, but fails at once without the permission", async (t) => {
+  const { db, key } = connect(t, { urls: await proxy(t, loseThenRefuse) });
+  const { onChange, next } = reports();
+  const registration = await db.register(key, "me", { leaseMs: 3_600_000, onChange });
+  assert.ok(registration.error instanceof OutcomeUnknownError);
+  await next("registered");
+  await registration.release();
+  assert.equal(await db.get(key), undefined);
+  const urls = await proxy(t, (exchange) => exchange.refuse(403, "key-not-allowed"));
+  await assert.rejects(connect(t, { urls }).db.register(key, "me"), NotDoneError);
+});
+
+test("does not take a repeated answer for ownership", async (t) => {
+  const { db: rival, key } = connect(t);
+  const urls = await proxy(t, async (exchange, count) => {
+    if (count === 2) await rival.put(key, "rival");
+    loseThenRefuse(exchange, count);
+  });
+  const { onChange, next } = reports();
+  await using _registration = await connect(t, { urls }).db.register(key, "me", { leaseMs: 3_600_000, onChange });
+  await Promise.race([next("precondition-failed"), next("registered").then(() => assert.fail("A rival has the key."))]);
+});
+
+test("does not release a registration with an old ETag", async (t) => {
+  const { db, key } = connect(t);
+  const registration = await db.register(key, "me", { leaseMs: 3_600_000 });
+  const now = performance.now.bind(performance);
+  const later = t.mock.method(performance, "now", () => now() + 7_200_000);
+  await registration.release();
+  later.mock.restore();
+  assert.ok(await db.get(key));
+});
+
+test("replaces its own registration if that has outlasted an outage", async (t) => {
+  const urls = await proxy(t, (each) => (each.request.method === "POST" ? each.refuse(403, "down") : each.forward()));
+  const { db, key } = connect(t, { urls });
+  const { onChange, next } = reports();
+  await using _registration = await db.register(key, "me", { leaseMs: 2_000, onChange });
+  await Promise.all([next("registered"), connect(t).db.touch(key, 3_600_000)]);
 });

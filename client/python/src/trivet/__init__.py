@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING
 
 from ._batch import AsyncBatch, BatchError
-from ._blocking import Batch, Lease, Transaction, Trivet, View, Watch
+from ._blocking import Batch, Lease, Registration, Transaction, Trivet, View, Watch
 from ._errors import (
     ConditionFailedError,
     DiskFullError,
@@ -15,6 +15,7 @@ from ._errors import (
     TrivetError,
 )
 from ._lease import AsyncLease
+from ._registration import AsyncRegistration
 from ._results import Results
 from ._transaction import AsyncTransaction
 from ._values import Entry, History, Snapshot, Version, WriteResult
@@ -40,6 +41,7 @@ else:
 __all__ = [
     "AsyncBatch",
     "AsyncLease",
+    "AsyncRegistration",
     "AsyncTransaction",
     "AsyncView",
     "AsyncWatch",
@@ -57,6 +59,7 @@ __all__ = [
     "LockTimeoutError",
     "NotDoneError",
     "OutcomeUnknownError",
+    "Registration",
     "Results",
     "Snapshot",
     "Transaction",

@@ -9,9 +9,11 @@ from typing import Any, Concatenate, Generic, ParamSpec, TypeVar, cast
 from ._batch import BatchBuilder
 from ._client import Client
 from ._connection import Connection
+from ._errors import TrivetError
 from ._follower import Follower
 from ._lease import AsyncLease
 from ._operations import Operation, WritesWithTouch
+from ._registration import AsyncRegistration
 from ._results import Results
 from ._threads import ThreadRuntime, run
 from ._transaction import TransactionBuilder
@@ -83,6 +85,25 @@ class Lease:
 
     def __exit__(self, error_type: object, error: BaseException | None, traceback: object) -> None:
         run(self._shared.__aexit__(error_type, error, traceback))
+
+
+class Registration:
+    __doc__ = AsyncRegistration.__doc__
+
+    def __init__(self, opening: Awaitable[AsyncRegistration]) -> None:
+        self._shared = run(opening)
+
+    @property
+    def error(self) -> TrivetError | None:
+        return self._shared.error
+
+    release = _blocking(AsyncRegistration.release, run)
+
+    def __enter__(self) -> "Registration":
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self.release()
 
 
 class _BlockingFollower(Generic[F]):
@@ -165,6 +186,7 @@ class Trivet(Connection, WritesWithTouch[WriteResult, bool, int]):
     watch = _blocking(Client.watch, Watch)
     lock = _blocking(Client.lock, Lease)
     put_owned = _blocking(Client.put_owned, Lease)
+    register = _blocking(Client.register, Registration)
     close = _blocking(Client.close, run)
 
     def __enter__(self) -> "Trivet":

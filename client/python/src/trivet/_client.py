@@ -13,6 +13,7 @@ from ._lease import AsyncLease, KeyLease, LockLease
 from ._opening import opening
 from ._operations import Operation, WritesWithTouch, conditions, expiry, put_of
 from ._reader import Reader, range_query
+from ._registration import AsyncRegistration
 from ._transaction import AsyncTransaction
 from ._transport import Request
 from ._values import Duration, WriteResult, check_integer, check_key, check_seconds, to_json
@@ -121,7 +122,21 @@ class Client(Reader, WritesWithTouch[Call[WriteResult], Call[bool], Call[int]]):
         Raises a `ConditionFailedError` if the key exists. The lease is lost if anybody writes or deletes the key.
         """
         owned = KeyLease(self._transport, key, lease)
-        return await owned.create(put_of(key, value, lease, content_type, conditions(if_absent=True)))
+        try:
+            return await owned.create(put_of(key, value, lease, content_type, conditions(if_absent=True)))
+        except OutcomeUnknownError as error:
+            raise unrepeatable(error, "Nobody renews the key, so it expires with its lease.") from None
+
+    @opening
+    async def register(
+        self, key: str, value: str | bytes, *, lease: Duration = 15, content_type: str | None = None
+    ) -> AsyncRegistration:
+        """Keeps an owned key, and creates it again after each loss. It never replaces the key of another instance.
+
+        The call returns after the first attempt, and fails only for a mistake such as a missing permission.
+        """
+        put = put_of(key, value, lease, content_type, conditions(if_absent=True))
+        return await AsyncRegistration(self._transport, put, lease)._start()
 
     async def close(self) -> None:
         """Ends all watches, views and connections. Leases are lost, but stay taken until their release or expiry."""

@@ -1,7 +1,9 @@
 import json
 import os
 import ssl
+import time
 from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import ClassVar, TypeVar
@@ -26,6 +28,7 @@ class Connection:
         urls: str | Iterable[str] | None = None,
         *,
         token: Token | None = None,
+        token_file: File | None = None,
         cacert: File | None = None,
         cert: File | None = None,
         key: File | None = None,
@@ -34,7 +37,7 @@ class Connection:
     ) -> None:
         """Missing arguments come from variables such as TRIVET_URL, and then from the command line's client file.
 
-        Each call asks the functions in `token` and `headers` for their present results.
+        Each call asks the functions in `token` and `headers` for their present results. `token_file` may change.
         `timeout` limits each call with its retries. Every duration is a number of seconds or a `timedelta`.
         """
         urls = _variable("URL") if urls is None else urls
@@ -43,9 +46,12 @@ class Connection:
         if not set(nodes) <= set(file.urls):
             file = _ClientFile()  # The file's token must never go to another cluster.
         cert = cert or _variable("CERT")
-        token = _variable("TOKEN") if token is None else token
-        if token is None and file.token_file and not cert:
-            token = _read(file.token_file, "the client file's token_file")
+        if token is not None and token_file:
+            raise ValueError("Give either token or token_file, not both.")
+        token = _variable("TOKEN") if token is None and not token_file else token
+        token_file = token_file or _variable("TOKEN_FILE") or (None if cert else file.token_file)
+        if token is None and token_file:
+            token = _TokenFile(token_file)
         if token and not callable(token):
             token = check_header(token.strip(), "token")
         tls = None
@@ -75,6 +81,26 @@ class _ClientFile:
     urls: tuple[str, ...] = ("http://127.0.0.1:8000",)
     cacert: Path | None = None
     token_file: Path | None = None
+
+
+class _TokenFile:
+    """Returns the token in a file that changes. It reads the file at most once a second."""
+
+    def __init__(self, path: File) -> None:
+        self._path = Path(path).absolute()
+        self._load()
+        self._may_change = self._path.is_file()  # A second read of a named pipe would never end.
+
+    def __call__(self) -> str:
+        if self._may_change and time.monotonic() > self._read_at + 1:
+            # The last token stays, because the file can be absent or empty while a program replaces it.
+            with suppress(ValueError):
+                self._load()
+        return self._token
+
+    def _load(self) -> None:
+        self._read_at = time.monotonic()
+        self._token = check_header(_read(self._path, "token_file").strip(), "The token in token_file")
 
 
 def _variable(name: str) -> str | None:

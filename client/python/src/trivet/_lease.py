@@ -4,8 +4,8 @@ from abc import ABC, abstractmethod
 from typing import TYPE_CHECKING, cast
 from uuid import uuid4
 
-from ._certainty import Certainty, unrepeatable
-from ._errors import LockLostError, LockTimeoutError, NotDoneError, OutcomeUnknownError, closed_error, is_temporary
+from ._certainty import Certainty
+from ._errors import LockLostError, LockTimeoutError, NotDoneError, closed_error, is_temporary
 from ._operations import Operation
 from ._runtime import Response, log
 from ._transport import Request, Transport
@@ -214,21 +214,27 @@ class KeyLease(AsyncLease):
 
     _etag: str
 
-    async def create(self, put: Operation) -> AsyncLease:
+    async def write(self, put: Operation) -> tuple[str, int]:
         def decode(response: Response) -> tuple[str, int]:
             return response.headers["ETag"], int(response.headers["Trivet-Fencing-Number"])
 
+        return await self._transport.call(put.request(self._transport.clock), decode)
+
+    async def create(self, put: Operation) -> AsyncLease:
         # The lease counts from before the first attempt, because a retry may only repeat that attempt's answer.
         self._started_at = time.monotonic()
-        try:
-            self._etag, self.fencing_number = await self._transport.call(put.request(self._transport.clock), decode)
-        except OutcomeUnknownError as error:
-            raise unrepeatable(error, "Nobody renews the key, so it expires with its lease.") from None
+        self._etag, self.fencing_number = await self.write(put)
         if not self.held:
             await self._clean_up()
             raise _expired_error()
         self._condition = {"key": self.key, "if_match": self._etag}
         return await self._keep()
+
+    async def release(self) -> None:
+        if self._time_until(1 + _USABLE_PART) < 0:
+            # This skips the deletion. The key has expired, and a new cluster could repeat its ETag.
+            self._runtime.on_close.discard(self._abandon)
+        await super().release()
 
     def _renewal(self) -> Request:
         query = {"touch": "", "ttl": format_seconds(self._seconds)}

@@ -1,3 +1,4 @@
+import json
 import math
 import time
 from collections.abc import AsyncIterator, Callable, Iterable
@@ -145,7 +146,9 @@ class Reader(Connection):
 
 
 def _snapshot_of(response: Response, query: Json) -> Snapshot:
-    snapshot = Snapshot((item["key"], entry_of(item)) for item in response.json()["keys"])
+    # Without a hook, the parser keeps the interpreter's lock to its end, and so blocks an event loop in another thread.
+    items = json.loads(response.data, object_hook=lambda fields: fields)["keys"]
+    snapshot = Snapshot((item["key"], entry_of(item)) for item in items)
     snapshot.etag, snapshot._query = response.headers["ETag"], query
     return snapshot
 

@@ -17,6 +17,7 @@ import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
 import io.trivet.client.KeyView;
 import io.trivet.client.KeyWatch;
+import io.trivet.client.Registration;
 import io.trivet.client.impl.KeyUpdate;
 import io.vertx.core.Promise;
 import java.time.Duration;
@@ -122,6 +123,15 @@ public final class Trivet implements AutoCloseable {
     public Lease putOwned(String key, String value, Duration lease) {
         var creation = runtime.client().putOwned(key, value, lease);
         return new Lease(runtime, key, runtime.open("put-owned", key, creation, io.trivet.client.Lease::release));
+    }
+
+    /**
+     * Keeps an owned key, and creates it again after each loss. The call returns after the first attempt, and fails
+     * only for a mistake such as a missing permission. The client logs when it loses or regains the key.
+     */
+    public BlockingRegistration register(String key, String value, Duration lease) {
+        var start = runtime.client().register(key, value, lease);
+        return new BlockingRegistration(runtime, key, runtime.open("register", key, start, Registration::release));
     }
 
     /** Deletes a key, and returns whether it existed. */

@@ -24,6 +24,12 @@ public final class TrivetBuilder {
         return this;
     }
 
+    /** Reads the token from this file, and notices a new token within a second. Null means no file. */
+    public TrivetBuilder tokenFile(@Nullable String path) {
+        options.setTokenFile(path);
+        return this;
+    }
+
     /** Sets the source of a token that changes. The client asks it for every call, so it should cache the token. */
     public TrivetBuilder tokenSupplier(@Nullable Supplier<String> supplier) {
         tokenSupplier = supplier;

@@ -18,8 +18,10 @@ import io.trivet.api.WriteResult;
 import io.trivet.client.impl.ClusterClient;
 import io.trivet.client.impl.KeyUpdate;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -117,6 +119,30 @@ public interface TrivetClient {
 
     /** Creates an owned key with any content. */
     Future<Lease> putOwned(String key, Buffer value, String contentType, Duration lease);
+
+    /**
+     * Keeps an owned key, and creates it again after each loss. The future completes after the first attempt, and fails
+     * only for a mistake such as a missing permission. The client logs when it loses or regains the key.
+     */
+    default Future<Registration> register(String key, String value, Duration lease) {
+        System.Logger log = System.getLogger(Registration.class.getName());
+        return register(
+                key,
+                Buffer.buffer(Objects.requireNonNull(value, "value")),
+                "text/plain",
+                lease,
+                problem -> problem.ifPresentOrElse(
+                        reason -> log.log(
+                                Level.WARNING,
+                                "''{0}'' is not registered, and the client keeps trying. {1}",
+                                key,
+                                reason),
+                        () -> log.log(Level.INFO, "''{0}'' is registered.", key)));
+    }
+
+    /** Registers any content. Instead of the log, the listener gets each new {@link Registration#problem()}. */
+    Future<Registration> register(
+            String key, Buffer value, String contentType, Duration lease, Handler<Optional<String>> listener);
 
     /**
      * Stores and returns the function's result for a JSON value that does not expire. Null deletes the key.

@@ -17,6 +17,7 @@ public final class TrivetClientOptions {
     private boolean loadBalancer;
     private Duration timeout = Duration.ofSeconds(5);
     private @Nullable String token;
+    private @Nullable String tokenFile;
     private @Nullable Supplier<Future<String>> tokenSupplier;
     private @Nullable String caPath;
     private @Nullable String certPath;
@@ -37,6 +38,7 @@ public final class TrivetClientOptions {
         loadBalancer = other.loadBalancer;
         timeout = other.timeout;
         token = other.token;
+        tokenFile = other.tokenFile;
         tokenSupplier = other.tokenSupplier;
         caPath = other.caPath;
         certPath = other.certPath;
@@ -73,6 +75,7 @@ public final class TrivetClientOptions {
             case "loadBalancer" -> loadBalancer = (Boolean) value;
             case "timeout" -> timeout = Duration.ofMillis(toInt(value));
             case "token" -> token = (String) value;
+            case "tokenFile" -> tokenFile = (String) value;
             case "caPath" -> caPath = (String) value;
             case "certPath" -> certPath = (String) value;
             case "keyPath" -> keyPath = (String) value;
@@ -96,6 +99,7 @@ public final class TrivetClientOptions {
                 .put("timeout", timeout.toMillis())
                 .put("loadBalancer", loadBalancer)
                 .put("token", token)
+                .put("tokenFile", tokenFile)
                 .put("caPath", caPath)
                 .put("certPath", certPath)
                 .put("keyPath", keyPath)
@@ -156,6 +160,17 @@ public final class TrivetClientOptions {
     /** Sets the bearer token. */
     public TrivetClientOptions setToken(@Nullable String token) {
         this.token = token;
+        return this;
+    }
+
+    /** Returns the path of the token's file, or null. */
+    public @Nullable String getTokenFile() {
+        return tokenFile;
+    }
+
+    /** Reads the bearer token from this file, and notices a new token within a second. */
+    public TrivetClientOptions setTokenFile(@Nullable String tokenFile) {
+        this.tokenFile = tokenFile;
         return this;
     }
 

@@ -1,12 +1,13 @@
 package io.trivet.client;
 
 import static io.trivet.client.ScriptedNode.DISCONNECT;
-import static io.trivet.client.ScriptedNode.problem;
 import static io.trivet.client.ScriptedNode.problemJson;
 import static io.trivet.client.ScriptedNode.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.api.NotDoneException;
 import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.TrivetException;
 import io.vertx.core.Handler;
@@ -21,6 +22,9 @@ class AdminCommandRetryTest extends ScriptedClientFixture {
     private static final Handler<HttpServerRequest> CLUSTER = status(200, "{\"map_version\":3}");
     private static final Handler<HttpServerRequest> OUTDATED = status(
             409, problemJson(409, "command-outdated").put("map_version", 5).encode());
+    private static final String REFUSAL = "Not yet. Nothing was changed. Upgrade w2 (2.0.0) first.";
+    private static final Handler<HttpServerRequest> REFUSED = status(
+            409, problemJson(409, "command-refused").put("detail", REFUSAL).encode());
 
     @Test
     void everyAttemptNamesTheMapVersionThatTheCallHasSeen() {
@@ -36,8 +40,20 @@ class AdminCommandRetryTest extends ScriptedClientFixture {
 
     @Test
     void anAttemptInDoubtStaysInDoubtWithANewVersion() {
-        ScriptedNode node = node(CLUSTER, DISCONNECT, OUTDATED, problem(409, "command-refused"));
-        assertThrows(OutcomeUnknownException.class, clientOf(node).admin().remove("w4")::await);
+        ScriptedNode node = node(CLUSTER, DISCONNECT, OUTDATED, REFUSED);
+        String message = assertThrows(
+                        OutcomeUnknownException.class, clientOf(node).admin().remove("w4")::await)
+                .getMessage();
+        assertTrue(message.endsWith("Not yet. Upgrade w2 (2.0.0) first."), message);
+    }
+
+    @Test
+    void aRefusalOfTheFirstAttemptIsNotDone() {
+        TrivetAdmin admin = clientOf(node(REFUSED)).admin();
+        assertEquals(
+                REFUSAL,
+                assertThrows(NotDoneException.class, admin.finalizeUpgrade()::await)
+                        .getMessage());
     }
 
     @Test

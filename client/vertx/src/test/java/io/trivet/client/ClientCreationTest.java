@@ -14,13 +14,18 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.spi.metrics.ClientMetrics;
 import io.vertx.core.spi.metrics.VertxMetrics;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +41,8 @@ class ClientCreationTest extends ScriptedClientFixture {
         timeout        | 0
         timeOut        | 1000
         token          | "secret\\n"
+        tokenFile      | "secret"
+        tokenFile      | "pom.xml"
         maxConnections | 0
         caPath         | "missing.crt"
         caPath         | "pom.xml"
@@ -61,10 +68,33 @@ class ClientCreationTest extends ScriptedClientFixture {
     }
 
     @Test
+    void followsItsTokenFile(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("token"), "old\n");
+        ScriptedNode node = node(ScriptedNode.sum(1, "w1"));
+        options.setTokenFile(file.toString());
+        TrivetClient client = clientOf(node);
+        client.increment("a", 1).await();
+        Files.writeString(file, "new\n");
+        awaitThat(() -> client.increment("a", 1).await() == 1
+                && node.distinct("Authorization").size() > 1);
+        assertEquals(List.of("Bearer old", "Bearer new"), node.distinct("Authorization"));
+    }
+
+    @Test
+    void aRegistrationFailsAtOnceWithoutItsPermission() {
+        Future<?> start =
+                clientOf(node(ScriptedNode.problem(403, "key-not-allowed"))).register("a", "", Duration.ofSeconds(15));
+        assertEquals(
+                "key-not-allowed",
+                assertThrows(NotDoneException.class, start::await).type());
+    }
+
+    @Test
     void copiesOptions() {
         options.addAddress("https://a")
                 .setLoadBalancer(true)
                 .setToken("t")
+                .setTokenFile("f")
                 .setCaPath("a")
                 .setCertPath("b")
                 .setKeyPath("c")

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.api.NotDoneException;
 import io.trivet.api.impl.KeyHash;
+import io.vertx.core.Handler;
+import io.vertx.core.Promise;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -112,6 +114,18 @@ class NodeChoiceTest extends ScriptedClientFixture {
             assertEquals(1, client.increment("a", 1).await());
         }
         assertEquals(List.of(), leader.probes);
+    }
+
+    @Test
+    void aSlowWriteThatBothConnectionsRefuseIsNotDone() {
+        options.setLoadBalancer(true);
+        Promise<HttpServerRequest> first = Promise.promise();
+        Handler<HttpServerRequest> refuse = ScriptedNode.problem(403, "forbidden");
+        ScriptedNode balancer = node(first::complete, second -> {
+            first.future().onSuccess(refuse::handle);
+            refuse.handle(second);
+        });
+        assertThrows(NotDoneException.class, clientOf(balancer).increment("a", 1)::await);
     }
 
     @ParameterizedTest

@@ -51,6 +51,7 @@ public final class SharedDataProvider implements VertxServiceProvider {
                 .setAddresses(List.of(urls.strip().split("\\s*,\\s*")))
                 .setLoadBalancer(flag(PROPERTY + ".loadBalancer"))
                 .setToken(variable("TRIVET_TOKEN"))
+                .setTokenFile(variable("TRIVET_TOKEN") == null ? variable("TRIVET_TOKEN_FILE") : null)
                 .setCaPath(variable("TRIVET_CACERT"))
                 .setCertPath(variable("TRIVET_CERT"))
                 .setKeyPath(variable("TRIVET_KEY"));

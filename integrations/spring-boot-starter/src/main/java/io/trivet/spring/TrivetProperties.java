@@ -2,7 +2,6 @@ package io.trivet.spring;
 
 import io.trivet.blocking.Trivet;
 import io.trivet.blocking.TrivetBuilder;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -41,7 +40,7 @@ public record TrivetProperties(
         boolean inFile = token != null && token.startsWith(FILE);
         return Trivet.builder(url.toArray(new String[0]))
                 .token(token == null || token.isEmpty() || inFile ? null : token)
-                .tokenSupplier(inFile ? new TokenFile(Path.of(token.substring(FILE.length()))) : null)
+                .tokenFile(inFile ? token.substring(FILE.length()) : null)
                 .timeout(timeout)
                 .loadBalancer(loadBalancer)
                 .caPath(cacert)
@@ -55,7 +54,8 @@ public record TrivetProperties(
             furtherOptions.accept(builder);
             return builder.build();
         } catch (IllegalArgumentException invalid) {
-            throw new StartFailure(invalid.getMessage(), "Check the trivet.* settings, such as trivet.url.", invalid);
+            throw new StartFailure(
+                    invalid.getMessage(), "Check the trivet.* settings, such as trivet.url and trivet.token.", invalid);
         }
     }
 

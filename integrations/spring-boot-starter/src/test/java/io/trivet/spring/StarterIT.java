@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
@@ -136,7 +137,8 @@ class StarterIT {
     }
 
     @Test
-    void eachCallHasTheLatestTokenOfTheFile(@TempDir Path directory) throws IOException {
+    @Timeout(60)
+    void theTokenFollowsItsFile(@TempDir Path directory) throws IOException {
         List<String> sent = new CopyOnWriteArrayList<>();
         HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         node.createContext("/v1/kv/", exchange -> {
@@ -150,11 +152,11 @@ class StarterIT {
         TrivetProperties properties =
                 new TrivetProperties(url, "file:" + file, Duration.ofSeconds(30), false, null, null, null, "");
         try {
-            assertThrows(StartFailure.class, properties::toBuilder);
             Files.writeString(file, "old\n");
             try (Trivet trivet = properties.toBuilder().build()) {
-                for (String content : List.of("", "new\n")) {
-                    Files.writeString(file, content);
+                assertThrows(NotDoneException.class, () -> trivet.get("a"));
+                Files.writeString(file, "new\n");
+                while (!sent.contains("Bearer new")) {
                     assertThrows(NotDoneException.class, () -> trivet.get("a"));
                 }
             }

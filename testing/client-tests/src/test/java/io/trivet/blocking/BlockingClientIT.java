@@ -156,6 +156,17 @@ class BlockingClientIT {
     }
 
     @Test
+    void aRegistrationWaitsForItsKeyAndDeletesItInTheEnd() {
+        trivet.put("web/1", "rival");
+        try (BlockingRegistration registration = trivet.register("web/1", "up", MINUTE)) {
+            assertTrue(registration.problem().isPresent());
+            trivet.delete("web/1");
+            Waits.awaitInCluster(() -> registration.problem().isEmpty());
+        }
+        assertEquals(Optional.empty(), trivet.get("web/1"));
+    }
+
+    @Test
     void anOwnedKeyGuardsWritesUntilItIsClosed() {
         try (Lease lease = trivet.putOwned("web/1", "up", MINUTE)) {
             trivet.transaction().ifHeld(lease).put("a", "1").commit();

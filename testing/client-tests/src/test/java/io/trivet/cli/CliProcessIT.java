@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trivet.client.TrivetClient;
 import io.trivet.fixture.TestRun;
+import io.trivet.fixture.Waits;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.TrivetExtension;
 import java.io.BufferedReader;
@@ -120,6 +121,18 @@ class CliProcessIT {
         process.outputWriter().append("42\n").flush();
         assertEquals(42, process.waitFor());
         assertTrue(client.get("web").await().isEmpty());
+    }
+
+    @Test
+    void aRegisteredCommandOutlastsTheLossOfItsKey(TrivetClient client) throws Exception {
+        BufferedReader out =
+                start("put web up --ttl 4s --register --while sh -c 'echo started; read code; exit $code'");
+        assertEquals("started", out.readLine());
+        Waits.awaitInCluster(() -> client.delete("web").await());
+        Waits.awaitInCluster(() -> client.get("web").await().isPresent());
+        process.outputWriter().append("42\n").flush();
+        assertEquals(42, process.waitFor());
+        Waits.awaitInCluster(() -> client.get("web").await().isEmpty());
     }
 
     @Test

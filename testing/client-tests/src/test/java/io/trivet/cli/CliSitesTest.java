@@ -95,10 +95,10 @@ final class CliSitesTest {
     void statusSumsUpTheLinksIfTheUserMaySeeThem() {
         answers.put("GET /v1/cluster", """
                 {"nodes": [], "progress": {"unavailable": 0, "under_replicated": 0}}""");
-        answers.put("GET /v1/whoami", "{\"role\": \"client\"}");
+        answers.put("GET /v1/whoami", "{\"users\": [{\"role\": \"client\"}]}");
         assertFalse(run("status").exits(0).out().contains("Sites"));
         assertFalse(requests.contains(STATUS));
-        answers.put("GET /v1/whoami", "{\"role\": \"viewer\"}");
+        answers.put("GET /v1/whoami", "{\"users\": [{\"role\": \"viewer\"}]}");
         assertTrue(run("status").out().endsWith("Sites       plan ACTIVE; ap DOWN, lag 1m30s; us UP, lag 130ms\n"));
         answers.remove(STATUS);
         assertFalse(run("status").exits(0).out().contains("Sites"));
@@ -139,7 +139,7 @@ final class CliSitesTest {
     @Test
     void aSearchForConflictsSaysIfTheClusterIsNotLinked() {
         answers.put("GET /v1/kv", "{\"keys\": []}");
-        answers.put("GET /v1/whoami", "{\"role\": \"viewer\"}");
+        answers.put("GET /v1/whoami", "{\"users\": [{\"role\": \"viewer\"}]}");
         assertEquals("", run("list --conflicts").exits(0).err());
         answers.put(STATUS, "{\"state\": \"none\"}");
         assertTrue(run("list --conflicts").exits(0).err().contains("is not linked"));

@@ -104,8 +104,10 @@ class CliStatusTest {
     @Test
     void aQuotaShowsItsDeletedKeys() {
         answers.put("/v1/quotas", """
-                {"quotas": [{"prefix": "a/", "deleted_keys": 1200, "deleted_bytes": 2048}]}""");
-        assertTrue(run("quota list").out().contains("2 KiB in 1,200 keys"));
+                {"quotas": [{"prefix": "a/", "deleted_keys": 1200, "deleted_bytes": 2048},
+                            {"prefix": "b/", "deleted_keys": 1, "deleted_bytes": 20}]}""");
+        String table = run("quota list").out();
+        assertTrue(table.contains("2 KiB in 1,200 keys") && table.contains("20 B in 1 key "), table);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.trivet.api.impl;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads durations such as {@code 1h30m}. The HTTP API and the command line accept the same texts. */
 public final class DurationText {
@@ -25,6 +26,15 @@ public final class DurationText {
             }
         }
         return -1;
+    }
+
+    /** Returns a text such as "90m", in the largest unit that loses nothing. */
+    public static String format(long millis) {
+        String unit = Stream.of("d", "h", "m", "s")
+                .filter(each -> millis % unitMillis(each) == 0)
+                .findFirst()
+                .orElse("ms");
+        return millis / unitMillis(unit) + unit;
     }
 
     private static long unitMillis(String unit) {

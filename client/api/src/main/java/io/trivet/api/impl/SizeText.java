@@ -1,5 +1,6 @@
 package io.trivet.api.impl;
 
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -8,7 +9,7 @@ import java.util.regex.Pattern;
 /** Reads and prints sizes. The server and the command line use the same units. */
 public final class SizeText {
     private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB");
-    private static final Pattern SIZE = Pattern.compile("([0-9]{1,9}) ?(" + String.join("|", UNITS) + ")");
+    private static final Pattern SIZE = Pattern.compile("([0-9]{1,19}) ?(" + String.join("|", UNITS) + ")");
 
     private SizeText() {}
 
@@ -28,12 +29,21 @@ public final class SizeText {
         return String.format(Locale.ROOT, "%,.1f %s", size, UNITS.get(unit)).replace(".0 ", " ");
     }
 
+    /** Returns a text such as "1536KiB", which {@link #parse} turns into the same number. */
+    public static String formatExactly(long bytes) {
+        int unit = Math.min(Long.numberOfTrailingZeros(bytes) / 10, UNITS.size() - 1);
+        return (bytes >> 10 * unit) + UNITS.get(unit);
+    }
+
     /** Throws an {@link IllegalArgumentException} unless the text is a size such as "1GiB". */
     public static long parse(String text) {
         Matcher size = SIZE.matcher(text);
-        if (!size.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is not a size such as 500MiB or 2GiB.");
+        if (size.matches()) {
+            BigInteger bytes = new BigInteger(size.group(1)).shiftLeft(10 * UNITS.indexOf(size.group(2)));
+            if (bytes.bitLength() < Long.SIZE) {
+                return bytes.longValue();
+            }
         }
-        return Long.parseLong(size.group(1)) << 10 * UNITS.indexOf(size.group(2));
+        throw new IllegalArgumentException("'" + text + "' is not a size such as 500MiB or 2GiB.");
     }
 }

@@ -19,6 +19,7 @@ import io.trivet.client.KeyView;
 import io.trivet.client.KeyWatch;
 import io.trivet.client.LeaderElection;
 import io.trivet.client.Lease;
+import io.trivet.client.Registration;
 import io.trivet.client.Transaction;
 import io.trivet.client.TrivetAdmin;
 import io.trivet.client.TrivetClient;
@@ -40,6 +41,7 @@ import io.trivet.client.impl.lock.QueuedLock;
 import io.trivet.client.impl.watch.LiveView;
 import io.trivet.client.impl.watch.WatchStream;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -139,6 +141,13 @@ public final class ClusterClient implements TrivetClient {
     @Override
     public Future<Lease> putOwned(String key, Buffer value, String contentType, Duration lease) {
         return locks.putOwned(new LockSpec("", key, 1, lease, ""), value.copy(), contentType);
+    }
+
+    @Override
+    public Future<Registration> register(
+            String key, Buffer value, String contentType, Duration lease, Handler<Optional<String>> listener) {
+        Objects.requireNonNull(listener, "listener");
+        return locks.register(new LockSpec("", key, 1, lease, ""), value.copy(), contentType, listener);
     }
 
     @Override

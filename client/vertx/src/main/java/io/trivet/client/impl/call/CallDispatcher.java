@@ -31,6 +31,7 @@ public final class CallDispatcher {
     private final CallLimiter limiter;
     private final CallMetrics<?> metrics;
     private final Future<String> fixedAuthorization;
+    private final TokenFile tokenFile;
     private final ResponseTimes times = new ResponseTimes();
     private final IdempotencyKeys keys = new IdempotencyKeys();
     private final Set<RetryingCall<?>> calls = new LinkedHashSet<>();
@@ -45,6 +46,7 @@ public final class CallDispatcher {
     public CallDispatcher(Vertx vertx, TrivetClientOptions options) {
         List<NodeAddress> addresses = OptionsCheck.check(options);
         this.options = options;
+        tokenFile = options.getTokenFile() == null ? null : new TokenFile(options.getTokenFile());
         owner = VertxContext.ofCaller(vertx).original();
         context = owner.orNewEventLoop();
         connector = new NodeConnector(vertx, options, addresses.get(0).https());
@@ -52,7 +54,12 @@ public final class CallDispatcher {
         limiter = new CallLimiter(options);
         metrics = CallMetrics.create(owner.metrics(), addresses.get(0), options.getMetricsName());
         fixedAuthorization = Future.succeededFuture(options.getToken() == null ? null : bearer(options.getToken()));
-        maintenanceTimer = context.setPeriodic(MAINTENANCE_MILLIS, id -> nodes.maintain());
+        maintenanceTimer = context.setPeriodic(MAINTENANCE_MILLIS, id -> {
+            nodes.maintain();
+            if (tokenFile != null) {
+                tokenFile.refresh(vertx);
+            }
+        });
         owner.addCloseHook(closeHook);
     }
 
@@ -178,7 +185,7 @@ public final class CallDispatcher {
     /** Returns the value of the header {@code Authorization}, which is null without a token. */
     Future<String> authorization() {
         if (options.getTokenSupplier() == null) {
-            return fixedAuthorization;
+            return tokenFile == null ? fixedAuthorization : Future.succeededFuture(bearer(tokenFile.token()));
         }
         return context.succeededFuture()
                 .compose(now -> options.getTokenSupplier().get().map(CallDispatcher::bearer));

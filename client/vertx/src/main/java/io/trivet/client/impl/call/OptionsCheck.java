@@ -26,6 +26,8 @@ public final class OptionsCheck {
             headerValue("token", options.getToken());
             require(options.getTokenSupplier() == null, "token", "cannot be combined with 'tokenSupplier'");
         }
+        boolean hasToken = options.getToken() != null || options.getTokenSupplier() != null;
+        require(options.getTokenFile() == null || !hasToken, "tokenFile", "cannot be combined with another token");
         require(options.getCertPath() == null || options.getKeyPath() != null, "certPath", "requires 'keyPath'");
         require(options.getKeyPath() == null || options.getCertPath() != null, "keyPath", "requires 'certPath'");
         if (!addresses.get(0).https()) {

@@ -235,13 +235,25 @@ final class RetryingCall<T> {
                 attempt.node.probe();
             }
             retry(attempt, problem, !problem.isOverload());
-        } else if (open.isEmpty() || !problem.rejectsIdempotencyKeyTime()) {
-            fail(problem);
-        } else {
+        } else if (shouldAwaitOpenAttempts(problem)) {
             rejection = problem;
             deadline =
                     Math.min(deadline, ResponseTimes.now() + 2 * client.times().patienceMillis());
+        } else {
+            fail(problem);
         }
+    }
+
+    /** Abandoning an attempt that was sent would turn a refusal, such as a 403, into an unknown outcome. */
+    private boolean shouldAwaitOpenAttempts(Problem problem) {
+        if (problem.rejectsIdempotencyKeyTime()) {
+            return !open.isEmpty();
+        }
+        // The holder of a lost lease must learn that at once.
+        return request.certainty.isWrite()
+                && !problem.isLeaderDecision()
+                && !problem.type().equals("no-such-lease")
+                && open.stream().anyMatch(attempt -> attempt.exchange.wasSent());
     }
 
     private void onFailure(Attempt attempt, Throwable cause) {

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  */
 public final class WriteCertainty {
     /** A node's verdict and advice hold only for one attempt. {@link FailedAttempts} puts them in parentheses. */
-    private static final Pattern VERDICT = Pattern.compile(" Nothing was changed[^)]*");
+    private static final Pattern VERDICT = Pattern.compile(" Nothing was changed([^()]*(?=\\)|$)|\\.)");
 
     private final boolean write;
     private final boolean keyed;
@@ -50,6 +50,10 @@ public final class WriteCertainty {
 
     public void addDoubt() {
         inDoubt = write;
+    }
+
+    boolean isWrite() {
+        return write;
     }
 
     public boolean isInDoubt() {

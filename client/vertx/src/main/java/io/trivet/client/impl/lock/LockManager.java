@@ -1,15 +1,21 @@
 package io.trivet.client.impl.lock;
 
 import io.trivet.api.LockOptions;
+import io.trivet.api.WriteOptions;
 import io.trivet.client.Lease;
 import io.trivet.client.LockRequest;
+import io.trivet.client.Registration;
 import io.trivet.client.impl.call.CallDispatcher;
 import io.trivet.client.impl.call.Problem;
+import io.trivet.client.impl.call.VertxContext;
+import io.trivet.client.impl.lock.OwnedKeys.KeyLease;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -52,13 +58,33 @@ public final class LockManager {
     }
 
     public Future<Lease> putOwned(LockSpec spec, Buffer value, String contentType) {
-        return dispatcher.isClosed()
-                ? Future.failedFuture(Problem.closed().toNotDone())
-                : dispatcher.forCaller(
-                        ownedKeys.create(spec, value, contentType).map(lease -> track(spec, lease)));
+        return dispatcher.forCaller(
+                own(spec, value, contentType, new WriteOptions().setIfAbsent()).map(lease -> lease));
     }
 
-    private synchronized Lease track(LockSpec spec, RenewedLease lease) {
+    public Future<Registration> register(
+            LockSpec spec, Buffer value, String contentType, Handler<Optional<String>> listener) {
+        VertxContext caller = dispatcher.context().caller();
+        KeyRegistration registration = new KeyRegistration(
+                this,
+                spec.lease().toMillis(),
+                condition -> own(spec, value, contentType, condition),
+                write -> dispatcher.call("put-owned", OwnedKeys.put(spec, value, contentType, write), null),
+                problem -> caller.runOnContext(now -> listener.handle(problem)));
+        return dispatcher.forCaller(registration.start());
+    }
+
+    private Future<KeyLease> own(LockSpec spec, Buffer value, String contentType, WriteOptions condition) {
+        return dispatcher.isClosed()
+                ? Future.failedFuture(Problem.closed().toNotDone())
+                : ownedKeys.create(spec, value, contentType, condition).map(lease -> track(spec, lease));
+    }
+
+    synchronized boolean isClosed() {
+        return closed || dispatcher.isClosed();
+    }
+
+    private synchronized KeyLease track(LockSpec spec, KeyLease lease) {
         LockAcquisition request = new LockAcquisition(dispatcher, spec, 0, false);
         request.hold(lease);
         requests.add(request);

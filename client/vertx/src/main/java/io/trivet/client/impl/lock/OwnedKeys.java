@@ -31,9 +31,12 @@ public final class OwnedKeys {
     }
 
     /** The condition also makes a node refuse a key that linked sites share without a home. */
-    Future<RenewedLease> create(LockSpec spec, Buffer value, String contentType) {
-        WriteOptions options = new WriteOptions().setTtl(spec.lease()).setIfAbsent();
-        NodeRequest<WriteResult> put = KeyRequests.put(spec.key(), value, contentType, options);
+    static NodeRequest<WriteResult> put(LockSpec spec, Buffer value, String contentType, WriteOptions condition) {
+        return KeyRequests.put(spec.key(), value, contentType, new WriteOptions(condition).setTtl(spec.lease()));
+    }
+
+    Future<KeyLease> create(LockSpec spec, Buffer value, String contentType, WriteOptions condition) {
+        NodeRequest<WriteResult> put = put(spec, value, contentType, condition);
         // The lease counts from before the first attempt, because a retry may only repeat that attempt's answer.
         long startedAt = ResponseTimes.now();
         return dispatcher
