@@ -37,6 +37,7 @@
     <module>client/vertx</module>
     <module>client/blocking</module>
     <module>tools/backup</module>
+    <module>tools/teams</module>
     <module>tools/cli</module>
     <module>tools/operator</module>
     <module>tools/local-cluster</module>
@@ -67,6 +68,7 @@
     <jetcd.version>0.8.7</jetcd.version>
     <ycsb.version>0.17.0</ycsb.version>
     <openapi-generator.version>7.27.0</openapi-generator.version>
+    <keycloak.version>26.4.0</keycloak.version>
     <playwright.version>1.64.0</playwright.version>
     <logback.version>1.6.10</logback.version>
     <micrometer.version>1.18.1</micrometer.version>
@@ -126,6 +128,7 @@
     <!-- JVM options for tests and their child processes. Most run for seconds, too short for the optimizing compiler to
          pay off. The profile "long" overrides them. -->
     <tests.java>-XX:TieredStopAtLevel=1</tests.java>
+    <tests.logback>${maven.multiModuleProjectDirectory}/testing/logback-self-checks.xml</tests.logback>
     <!-- Run slow tests in parallel, because many of them wait for a timeout or for PostgreSQL. -->
     <tests.forks>2</tests.forks>
     <!-- Each JVM must load and compile the same libraries, so a second one helps only the modules with many quick tests. -->
@@ -404,6 +407,8 @@
             </systemPropertyVariables>
             <environmentVariables>
               <JAVA_TOOL_OPTIONS>${tests.java}</JAVA_TOOL_OPTIONS>
+              <LOGBACK_INCLUDE>${tests.logback}</LOGBACK_INCLUDE>
+              <SELF_CHECK_LOG>${project.build.directory}/self-checks-${surefire.forkNumber}.log</SELF_CHECK_LOG>
             </environmentVariables>
           </configuration>
         </plugin>
@@ -423,6 +428,8 @@
             </systemPropertyVariables>
             <environmentVariables>
               <JAVA_TOOL_OPTIONS>${tests.java}</JAVA_TOOL_OPTIONS>
+              <LOGBACK_INCLUDE>${tests.logback}</LOGBACK_INCLUDE>
+              <SELF_CHECK_LOG>${project.build.directory}/self-checks-${surefire.forkNumber}.log</SELF_CHECK_LOG>
             </environmentVariables>
           </configuration>
         </plugin>

@@ -137,7 +137,7 @@ build() {
 
 build_installation() {
   build deploy/distribution "$installation/lib/trivet.jar" -Dmaven.test.skip \
-    common worker-verticle controller-verticle client tools/{backup,cli,local-cluster} deploy/distribution
+    common worker-verticle controller-verticle client tools/{backup,cli,local-cluster,teams} deploy/distribution
 }
 
 # Identifies the build in a directory. The manifest of trivet.jar names the versions of all other libraries.

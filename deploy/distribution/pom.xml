@@ -123,6 +123,7 @@
                   <include>io.trivet:trivet-cli</include>
                   <include>io.trivet:trivet-api</include>
                   <include>io.trivet:trivet-client</include>
+                  <include>io.trivet:trivet-certificates</include>
                   <include>info.picocli</include>
                   <include>io.vertx:vertx-core</include>
                   <include>io.vertx:vertx-core-logging</include>

@@ -114,8 +114,11 @@ spec:
                     MAX_WATCHERS: {x-kubernetes-int-or-string: true}
                     OIDC_AUDIENCE: {x-kubernetes-int-or-string: true}
                     OIDC_CA: {x-kubernetes-int-or-string: true}
+                    OIDC_CLIENT_ID: {x-kubernetes-int-or-string: true}
                     OIDC_GROUPS_CLAIM: {x-kubernetes-int-or-string: true}
                     OIDC_ISSUER: {x-kubernetes-int-or-string: true}
+                    OIDC_OTHER_PROVIDERS: {x-kubernetes-int-or-string: true}
+                    OIDC_SCOPE: {x-kubernetes-int-or-string: true}
                     OIDC_SUBJECT_CLAIM: {x-kubernetes-int-or-string: true}
                     REPLACE_AFTER: {x-kubernetes-int-or-string: true}
                     REQUEST_TIMEOUT: {x-kubernetes-int-or-string: true}
@@ -161,8 +164,11 @@ spec:
                         MAX_WATCHERS: {x-kubernetes-int-or-string: true}
                         OIDC_AUDIENCE: {x-kubernetes-int-or-string: true}
                         OIDC_CA: {x-kubernetes-int-or-string: true}
+                        OIDC_CLIENT_ID: {x-kubernetes-int-or-string: true}
                         OIDC_GROUPS_CLAIM: {x-kubernetes-int-or-string: true}
                         OIDC_ISSUER: {x-kubernetes-int-or-string: true}
+                        OIDC_OTHER_PROVIDERS: {x-kubernetes-int-or-string: true}
+                        OIDC_SCOPE: {x-kubernetes-int-or-string: true}
                         OIDC_SUBJECT_CLAIM: {x-kubernetes-int-or-string: true}
                         REPLACE_AFTER: {x-kubernetes-int-or-string: true}
                         REQUEST_TIMEOUT: {x-kubernetes-int-or-string: true}
@@ -235,8 +241,11 @@ spec:
                         MAX_WATCHERS: {x-kubernetes-int-or-string: true}
                         OIDC_AUDIENCE: {x-kubernetes-int-or-string: true}
                         OIDC_CA: {x-kubernetes-int-or-string: true}
+                        OIDC_CLIENT_ID: {x-kubernetes-int-or-string: true}
                         OIDC_GROUPS_CLAIM: {x-kubernetes-int-or-string: true}
                         OIDC_ISSUER: {x-kubernetes-int-or-string: true}
+                        OIDC_OTHER_PROVIDERS: {x-kubernetes-int-or-string: true}
+                        OIDC_SCOPE: {x-kubernetes-int-or-string: true}
                         OIDC_SUBJECT_CLAIM: {x-kubernetes-int-or-string: true}
                         REPLACE_AFTER: {x-kubernetes-int-or-string: true}
                         REQUEST_TIMEOUT: {x-kubernetes-int-or-string: true}
@@ -345,6 +354,18 @@ spec:
                       description: A Secret whose "users.json" has further users. A change needs no restart.
                       type: string
                       minLength: 1
+                teams:
+                  description: The users, quotas and history rules. Editing its ConfigMap grants every right in the cluster.
+                  type: object
+                  required: [configMap]
+                  properties:
+                    configMap:
+                      description: A ConfigMap whose "teams.yaml" is a file as for "trivet apply".
+                      type: string
+                      minLength: 1
+                    prune:
+                      description: If true, the operator removes the users and quotas that the file lacks.
+                      type: boolean
                 consul:
                   description: >-
                     If true, the Service also serves Consul's key-value API, on port 8500.
@@ -478,7 +499,7 @@ spec:
                 lastBackup: {description: The end of the last successful backup., type: string, format: date-time}
                 summary: {description: "The most important of the conditions' messages.", type: string}
                 conditions:
-                  description: Ready, Progressing, Degraded and Evictable. A cluster with spec.sites also has Linked.
+                  description: Ready, Progressing, Degraded and Evictable. A cluster with spec.sites also has Linked, and one with spec.teams has TeamsApplied.
                   type: array
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [type]

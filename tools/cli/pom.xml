@@ -32,6 +32,11 @@
     </dependency>
     <dependency>
       <groupId>io.trivet</groupId>
+      <artifactId>trivet-teams</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.trivet</groupId>
       <artifactId>trivet-certificates</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -159,6 +159,8 @@ class OneProgramIT {
 
         assertEquals(201, send("PUT", "/v1/kv/plum", "ripe").statusCode());
         assertEquals(200, send("GET", "/", "").statusCode());
+        String metrics = send("GET", "/metrics", "").body();
+        assertTrue(metrics.matches("(?s).*_limit_max\\{[^}]*quota-allowance[^}]*} 16384.*"), metrics);
         // A diagnosis leaves out a PostgreSQL that answers slowly.
         await(() -> {
             String body = send("GET", "/v1/diagnosis", "").body();

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Saves one moment of a cluster. It first receives everything, because a key can change until the stream ends. */
 public final class BackupJob {
@@ -34,6 +35,7 @@ public final class BackupJob {
     private volatile PendingFile pending;
     private boolean committing;
     private Optional<JsonObject> users = Optional.empty();
+    private Supplier<Optional<JsonObject>> teams = Optional::empty;
 
     public BackupJob(Vertx vertx, TrivetClient client, String prefix, ProgressListener progress) {
         this.vertx = vertx;
@@ -69,7 +71,16 @@ public final class BackupJob {
 
     /** Reads the users of the cluster, so that {@link #run} saves them too. */
     public void includeUsers() {
+        if (!RestoreJob.isOperatorWithAllKeys(client.admin().whoami().await())) {
+            throw new BackupException(
+                    Kind.CLUSTER, "Only an operator with all keys can use --users. No backup was saved.");
+        }
         users = Optional.of(client.admin().users().await().getJsonObject("cluster"));
+    }
+
+    /** The job calls the reader after it has received the keys, because only that part outlasts a failover. */
+    public void includeTeams(Supplier<Optional<JsonObject>> reader) {
+        teams = reader;
     }
 
     /** Discards the unfinished file. A shutdown hook can call this method while the job runs. */
@@ -90,7 +101,7 @@ public final class BackupJob {
             throw BackupException.ofStorage("Cannot write to " + target, failure);
         }
         try (FrameSpool spool = new FrameSpool(temporaryDirectory)) {
-            BackupHeader header = receive(spool).withUsers(users);
+            BackupHeader header = receive(spool).with(users, teams.get());
             return write(spool, header, target.fileFor(header.moment(), prefix));
         } catch (IOException failure) {
             throw BackupException.ofStorage("Cannot write a temporary file in " + temporaryDirectory, failure)

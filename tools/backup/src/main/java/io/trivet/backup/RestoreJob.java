@@ -10,6 +10,7 @@ import io.trivet.backup.format.BackupEntry;
 import io.trivet.backup.format.BackupHeader;
 import io.trivet.backup.storage.BackupLocation;
 import io.trivet.client.TrivetClient;
+import io.trivet.client.impl.CallerUsers;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 
 /**
  * Writes the keys of a backup into a cluster. It verifies the whole file first. A key that already has its value from
@@ -43,8 +45,8 @@ public final class RestoreJob {
     private long selectedKeys;
     private Duration clusterClockLead = Duration.ZERO;
 
-    /** The backup that a restore has used, and what happened to its keys. */
-    public record Result(StoredBackup backup, RestoreCounts counts) {}
+    /** The backup that a restore has used, what happened to its keys, and whether it found no keys before. */
+    public record Result(StoredBackup backup, RestoreCounts counts, boolean wasEmpty) {}
 
     public RestoreJob(Vertx vertx, TrivetClient client, RestoreOptions options, ProgressListener progress) {
         this.vertx = vertx;
@@ -62,7 +64,7 @@ public final class RestoreJob {
      */
     public Result run(BackupLocation location) {
         // An unreachable cluster must fail now, and not after a large file has been verified.
-        JsonObject user = client.admin().whoami().await();
+        JsonObject caller = client.admin().whoami().await();
         BackupSource source;
         StoredBackup backup;
         boolean empty;
@@ -71,8 +73,8 @@ public final class RestoreJob {
             backup = verify(source);
             empty = isTargetEmpty(backup.contents().header().prefix());
             if (options.dryRun()) {
-                requireAllowedPlan(user, backup.contents().header());
-                return new Result(backup, new Pass(true, empty).run(source));
+                requireAllowedPlan(caller, backup.contents().header());
+                return new Result(backup, new Pass(true, empty).run(source), empty);
             }
             if (options.existing() == Existing.FAIL && !empty) {
                 requireNoConflicts(new Pass(true, false).run(source));
@@ -84,7 +86,7 @@ public final class RestoreJob {
         Pass writing = new Pass(false, empty);
         try {
             requireNoConflicts(writing.run(source));
-            return new Result(backup, writing.counts);
+            return new Result(backup, writing.counts, empty);
         } catch (BackupException | TrivetException failure) {
             throw new BackupException(
                     Kind.INCOMPLETE,
@@ -135,18 +137,22 @@ public final class RestoreJob {
     }
 
     /** The cluster checks this when a restore raises the fencing numbers, but a dry run must not raise them. */
-    private static void requireAllowedPlan(JsonObject user, BackupHeader header) {
-        if (header.planVersion() > 0 && isLimitedOperator(user)) {
+    private static void requireAllowedPlan(JsonObject caller, BackupHeader header) {
+        if (header.planVersion() > 0 && operators(caller).findAny().isPresent() && !isOperatorWithAllKeys(caller)) {
             throw new BackupException(
                     Kind.CLUSTER,
                     "This backup is from a linked site, so only an operator with all keys can restore it.");
         }
     }
 
-    private static boolean isLimitedOperator(JsonObject user) {
-        return "operator".equals(user.getString("role"))
-                && !(user.getJsonArray("read").contains("")
+    static boolean isOperatorWithAllKeys(JsonObject caller) {
+        return operators(caller)
+                .anyMatch(user -> user.getJsonArray("read").contains("")
                         && user.getJsonArray("write").contains(""));
+    }
+
+    private static Stream<JsonObject> operators(JsonObject caller) {
+        return CallerUsers.of(caller).filter(user -> "operator".equals(user.getString("role")));
     }
 
     private void countIfSelected(BackupEntry entry) {

@@ -1,8 +1,12 @@
 package io.trivet.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.backup.RestoreCounts.Fate;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -30,6 +34,19 @@ class RestoreJobTest {
     void leavesOutTheConsoleAndTheChosenPrefixes() {
         assertEquals(Optional.of(Fate.SKIPPED), exclusion("trivet-console/c1/0/1", true, "text/plain"));
         assertEquals(Optional.of(Fate.SKIPPED), exclusion("tmp/a", false, "text/plain", "x", "tmp/"));
+    }
+
+    @Test
+    void anyUserOfTheCallerCanBeTheOperator() {
+        JsonObject lead = user("operator", "shop/");
+        JsonObject admin = user("operator", "");
+        assertTrue(RestoreJob.isOperatorWithAllKeys(lead.copy().put("users", JsonArray.of(lead, admin))));
+        assertFalse(RestoreJob.isOperatorWithAllKeys(lead.copy().put("users", JsonArray.of(lead, user("client", "")))));
+        assertTrue(RestoreJob.isOperatorWithAllKeys(admin), "a node of version 1 sends no list");
+    }
+
+    private static JsonObject user(String role, String prefix) {
+        return JsonObject.of("role", role, "read", JsonArray.of(prefix), "write", JsonArray.of(prefix));
     }
 
     private static Optional<Fate> exclusion(String key, boolean expires, String type, String... skip) {

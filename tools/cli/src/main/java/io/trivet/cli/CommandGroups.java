@@ -16,8 +16,10 @@ final class CommandGroups {
 
     String render() {
         return group("Use keys and locks", "get put delete increment txn list count export import watch lock locks")
+                + group("Sign in", "login logout")
                 + group("Inspect a cluster", "status doctor top usage scrub report workers whoami")
-                + group("Change a cluster", "drain undrain remove rebalance recover refill leave upgrade sites quota")
+                + group("Change a cluster", "drain undrain remove rebalance recover refill leave upgrade sites")
+                + group("Share a cluster", "apply teams quota")
                 + group("Back up and undo", "backup restore history undo")
                 + group("Set up and run nodes", "server local init users certs")
                 + "%nOther:%n%s".formatted(help.commandList(unlisted));

@@ -4,9 +4,11 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIS
 
 import io.trivet.api.TrivetException;
 import io.trivet.certs.CertsCommand;
+import io.trivet.cli.admin.ApplyCommand;
 import io.trivet.cli.admin.BackupCommand;
 import io.trivet.cli.admin.BackupFileCommand;
 import io.trivet.cli.admin.DoctorCommand;
+import io.trivet.cli.admin.LoginCommands;
 import io.trivet.cli.admin.QuotaCommand;
 import io.trivet.cli.admin.ReportCommand;
 import io.trivet.cli.admin.RestoreCommand;
@@ -72,7 +74,8 @@ import picocli.CommandLine.Spec;
             "  0 done           3 not found          6 outcome unknown",
             "  1 local failure  4 condition failed   7 lease lost",
             "  2 wrong usage    5 not done           8 cluster not ready",
-            "  9 done, but 'txn' has lost the values of its gets"
+            "  9 done, but 'txn' has lost the values of its gets",
+            " 10 'apply --dry-run' has found differences"
         })
 public final class TrivetCli {
     private final StandardStreams streams;
@@ -99,7 +102,11 @@ public final class TrivetCli {
         commands.put("top", TopCommand::new);
         commands.put("usage", UsageCommand::new);
         commands.put("whoami", WhoAmICommand::new);
+        commands.put("login", LoginCommands.SignIn::new);
+        commands.put("logout", LoginCommands.SignOut::new);
         commands.put("quota", QuotaCommand::new);
+        commands.put("apply", ApplyCommand::new);
+        commands.put("teams", ApplyCommand.Show::new);
         commands.put("report", ReportCommand::new);
         commands.put("workers", StatusCommands.Workers::new);
         commands.put("drain", WorkerCommands.Drain::new);

@@ -27,7 +27,7 @@ record ClusterIdentity(DesiredCluster cluster, ClusterObjects objects, List<Stri
         problems.add("The workers have lost the data of the cluster " + expected
                 + ", and have bootstrapped the cluster "
                 + current + ". Restore a backup as docs/how-to/kubernetes.md describes. To give clients and backups"
-                + " the new cluster instead, run 'kubectl delete configmap " + name + "'.");
+                + " the new cluster instead, run " + cluster.kubectl("delete configmap " + name) + ".");
         return true;
     }
 }

@@ -1,6 +1,7 @@
 package io.trivet.operator;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -66,7 +67,7 @@ record ClusterObserver(DesiredCluster cluster, ClusterObjects objects, WorkerCal
 
     private List<WorkerPod> workerPods(StatefulSet set, List<Pod> all) {
         // Not the hash of the spec: if Kubernetes has refused the new template, each new pod would be outdated again.
-        String hash = PodFacts.specHash(set.getSpec().getTemplate().getMetadata());
+        ObjectMeta template = set.getSpec().getTemplate().getMetadata();
         Set<String> deletedClaims = objects.list(PersistentVolumeClaim.class).stream()
                 .filter(HasMetadata::isMarkedForDeletion)
                 .map(claim -> claim.getMetadata().getName())
@@ -85,7 +86,7 @@ record ClusterObserver(DesiredCluster cluster, ClusterObjects objects, WorkerCal
                                     ordinal,
                                     stateOf(pod),
                                     PodFacts.age(pod),
-                                    !hash.equals(PodFacts.specHash(pod.getMetadata())),
+                                    PodFacts.isOutdated(pod.getMetadata(), template),
                                     Leaving.valueOf(
                                             pod.getMetadata().getAnnotations().getOrDefault(Leaving.ANNOTATION, "NO")),
                                     deletedClaims.contains(cluster.claimName(ordinal)),

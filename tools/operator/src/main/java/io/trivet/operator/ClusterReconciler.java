@@ -1,5 +1,6 @@
 package io.trivet.operator;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -16,6 +17,8 @@ import io.trivet.operator.plan.EvictionPolicy;
 import io.trivet.operator.plan.ObservedCluster;
 import io.trivet.operator.plan.Step;
 import io.trivet.operator.plan.StepPlanner;
+import io.trivet.teams.TeamsApplier;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,6 +93,7 @@ final class ClusterReconciler implements Reconciler<ClusterResource> {
         }
         Optional<ClusterSites.Linked> linked = sites(cluster, workers, seen, problems)
                 .reconcile(access == Access.OPEN, writer.hadCondition(ClusterSites.Linked.TYPE));
+        teams(cluster, objects, workers, seen, problems).reconcile(access == Access.OPEN, writer);
         Optional<String> lastBackup =
                 cluster.has("/backup") ? JobFacts.checkBackups(objects, problems) : Optional.empty();
         ClusterResource.Status status = writer.status(seen, step, access, problems, lastBackup, linked);
@@ -145,6 +149,21 @@ final class ClusterReconciler implements Reconciler<ClusterResource> {
                 problems);
     }
 
+    private ClusterTeams teams(
+            DesiredCluster cluster,
+            ClusterObjects objects,
+            WorkerCalls workers,
+            ObservedCluster seen,
+            List<String> problems) {
+        return new ClusterTeams(
+                cluster,
+                name -> objects.find(ConfigMap.class, name).map(ConfigMap::getData),
+                task -> workers.any(
+                        seen.pods(),
+                        client -> Future.succeededFuture(task.apply(new TeamsApplier(vertx, client.admin())))),
+                problems);
+    }
+
     private static boolean isEmpty(WorkerCalls workers, ObservedCluster seen) {
         KeyPage page = workers.any(
                 seen.pods(),
@@ -162,7 +181,7 @@ final class ClusterReconciler implements Reconciler<ClusterResource> {
         }
     }
 
-    private static String describe(RuntimeException failure) {
+    static String describe(RuntimeException failure) {
         String message = failure instanceof KubernetesClientException refusal && refusal.getStatus() != null
                 ? String.valueOf(refusal.getStatus().getMessage())
                 : String.valueOf(failure.getMessage());

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /** Reads the status of a pod. */
 final class PodFacts {
     private static final int MAX_LOG_LENGTH = 400;
+    private static final String RESTARTED_AT = "kubectl.kubernetes.io/restartedAt";
 
     /** A new pod has no machine until its claim is bound. */
     private static final Duration SCHEDULING_TIME = Duration.ofSeconds(10);
@@ -30,6 +31,16 @@ final class PodFacts {
     /** @param pod the metadata of a pod or of a pod template */
     static String specHash(ObjectMeta pod) {
         return pod.getAnnotations().getOrDefault(ClusterManifests.SPEC_HASH, "");
+    }
+
+    /**
+     * "kubectl rollout restart" only writes a time into the template. A StatefulSet that the operator has created again
+     * lacks that time, which must restart no pod.
+     */
+    static boolean isOutdated(ObjectMeta pod, ObjectMeta template) {
+        String restart = template.getAnnotations().get(RESTARTED_AT);
+        return !specHash(pod).equals(specHash(template))
+                || restart != null && !restart.equals(pod.getAnnotations().get(RESTARTED_AT));
     }
 
     static boolean isReady(Pod pod) {

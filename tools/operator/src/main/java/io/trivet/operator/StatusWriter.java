@@ -39,6 +39,7 @@ final class StatusWriter {
     private final DesiredCluster cluster;
     private final Status previous;
     private final List<Condition> changes = new ArrayList<>();
+    private final List<Condition> added = new ArrayList<>();
 
     /** Whether clients and backups may use the cluster, or why not. */
     enum Access {
@@ -80,6 +81,7 @@ final class StatusWriter {
         }
         linked.ifPresent(sites ->
                 conditions.add(condition(ClusterSites.Linked.TYPE, sites.status(), sites.reason(), sites.message())));
+        conditions.addAll(added);
         return new Status(
                 resource.getMetadata().getGeneration(),
                 seen.pods().size(),
@@ -112,6 +114,16 @@ final class StatusWriter {
                 previous.lastBackup(),
                 SpecSizeLimit.REFUSAL,
                 conditions);
+    }
+
+    /** Adds a condition that only some clusters have. Call this before {@link #status}. */
+    void addCondition(String type, String status, String reason, String message) {
+        added.add(condition(type, status, reason, message));
+    }
+
+    boolean wasTrue(String type) {
+        return previous.conditions().stream()
+                .anyMatch(old -> old.getType().equals(type) && old.getStatus().equals("True"));
     }
 
     boolean hadCondition(String type) {
@@ -161,7 +173,7 @@ final class StatusWriter {
                         .isBefore(Instant.now()));
         // Moving data and restoring may take hours. All other waits are short, unless something is wrong.
         if (overdue && problems.isEmpty() && SHORT_WAITS.contains(step.reason())) {
-            problems.add(step.message() + " This takes too long. Read 'kubectl get events'.");
+            problems.add(step.message() + " This takes too long. Read " + cluster.kubectl("get events") + ".");
         }
         return problems;
     }
@@ -173,22 +185,23 @@ final class StatusWriter {
 
     private Optional<String> problemOf(WorkerPod pod) {
         String refill = cluster.has("/postgres/sidecar")
-                ? "If its data is lost or unusable, run 'kubectl delete pvc " + cluster.claimName(pod.ordinal())
-                        + "'; the other workers then refill it."
+                ? "If its data is lost or unusable, run "
+                        + cluster.kubectl("delete pvc " + cluster.claimName(pod.ordinal()))
+                        + "; the other workers then refill it."
                 : "If the log calls its database unusable, empty that and delete the pod; the others then refill it.";
         if (pod.isReady() || pod.ordinal() >= cluster.workerCount() && pod.leaving() == WorkerPod.Leaving.FOR_REMOVAL) {
             return Optional.empty();
         }
         if (pod.state() == State.HALTED) {
-            return Optional.of(
-                    pod.name() + " has stopped, and waits for you. Read 'kubectl logs " + pod.name() + "'. " + refill);
+            return Optional.of(pod.name() + " has stopped, and waits for you. Read "
+                    + cluster.kubectl("logs " + pod.name()) + ". " + refill);
         }
         if (!pod.problem().isEmpty() && pod.isOlderThan(PATIENCE_WITH_PROBLEM)) {
             return Optional.of(pod.name() + " is not ready. " + pod.problem());
         }
         return pod.isOlderThan(PATIENCE)
-                ? Optional.of(pod.name() + " is not ready. Read 'kubectl describe pod " + pod.name() + "' and its log. "
-                        + refill)
+                ? Optional.of(pod.name() + " is not ready. Read " + cluster.kubectl("describe pod " + pod.name())
+                        + " and its log. " + refill)
                 : Optional.empty();
     }
 

@@ -18,22 +18,29 @@ import java.util.Optional;
  * @param prefix empty for a backup of all keys
  * @param release the release of the node that served the backup
  * @param planVersion the version of the plan of linked sites, or 0
- * @param users the users of the cluster, if an operator has asked for them
+ * @param users the users of the cluster with the hashes of their tokens, if an operator has asked for them
+ * @param teams the users, quotas and history rules, as in a teams file
  */
 public record BackupHeader(
-        String clusterId, Instant moment, String prefix, String release, int planVersion, Optional<JsonObject> users) {
+        String clusterId,
+        Instant moment,
+        String prefix,
+        String release,
+        int planVersion,
+        Optional<JsonObject> users,
+        Optional<JsonObject> teams) {
     private static final byte[] MAGIC = "TRIVETBK".getBytes(StandardCharsets.US_ASCII);
     private static final int FORMAT_VERSION = 1;
 
     public BackupHeader(String clusterId, Instant moment, String prefix, String release, int planVersion) {
-        this(clusterId, moment, prefix, release, planVersion, Optional.empty());
+        this(clusterId, moment, prefix, release, planVersion, Optional.empty(), Optional.empty());
     }
 
-    public BackupHeader withUsers(Optional<JsonObject> saved) {
-        return new BackupHeader(clusterId, moment, prefix, release, planVersion, saved);
+    public BackupHeader with(Optional<JsonObject> savedUsers, Optional<JsonObject> savedTeams) {
+        return new BackupHeader(clusterId, moment, prefix, release, planVersion, savedUsers, savedTeams);
     }
 
-    /** Leaves out the users, because commands print the result. */
+    /** Leaves out the users and the teams, because commands print the result. */
     public JsonObject toJson() {
         JsonObject json = JsonObject.of(
                 "cluster_id", clusterId, "moment", moment.toString(), "prefix", prefix, "release", release);
@@ -41,10 +48,10 @@ public record BackupHeader(
     }
 
     void write(DataOutput out) throws IOException {
-        byte[] json = users.map(saved -> toJson().put("users", saved))
-                .orElseGet(this::toJson)
-                .toBuffer()
-                .getBytes();
+        JsonObject fields = toJson();
+        users.ifPresent(saved -> fields.put("users", saved));
+        teams.ifPresent(saved -> fields.put("teams", saved));
+        byte[] json = fields.toBuffer().getBytes();
         out.write(MAGIC);
         out.writeShort(FORMAT_VERSION);
         out.writeInt(json.length);
@@ -68,7 +75,8 @@ public record BackupHeader(
                     Objects.requireNonNull(json.getString("prefix")),
                     json.getString("release"),
                     json.getInteger("plan_version", 0),
-                    Optional.ofNullable(json.getJsonObject("users")));
+                    Optional.ofNullable(json.getJsonObject("users")),
+                    Optional.ofNullable(json.getJsonObject("teams")));
         } catch (RuntimeException malformed) {
             throw new DamagedBackupException("its header is malformed");
         }

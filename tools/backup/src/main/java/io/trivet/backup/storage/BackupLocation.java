@@ -36,8 +36,8 @@ public record BackupLocation(BackupFolder folder, String name) {
     /** This machine's clock may be behind the cluster's clocks, which date a backup. */
     private static final Duration MAX_CLOCK_LAG = Duration.ofMinutes(10);
 
-    /** The header can hold 256 KiB of users. */
-    private static final int MAX_HEADER_BYTES = 512 << 10;
+    /** The header can hold 256 KiB of users twice, and the prefixes of quotas and history rules. */
+    private static final int MAX_HEADER_BYTES = 1 << 20;
 
     /** @throws IllegalArgumentException if the text or a variable for S3 is wrong */
     public static BackupLocation parse(String text, Map<String, String> environment) {

@@ -1,12 +1,16 @@
 package io.trivet.cli.admin;
 
+import io.trivet.api.TrivetException;
 import io.trivet.backup.BackupJob;
 import io.trivet.backup.StoredBackup;
 import io.trivet.backup.storage.BackupLocation;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.CliFailure;
+import io.trivet.teams.Teams;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -17,6 +21,7 @@ import picocli.CommandLine.Option;
         name = "backup",
         description = {
             "Saves all keys as they are at one moment, while the cluster serves.",
+            "Without --prefix, it also saves the users, quotas and history rules.",
             "The file appears under its name only when it is complete. For S3, set AWS_ACCESS_KEY_ID and"
                     + " AWS_SECRET_ACCESS_KEY, and if needed AWS_REGION, AWS_ENDPOINT_URL and AWS_SESSION_TOKEN."
         },
@@ -29,6 +34,8 @@ import picocli.CommandLine.Option;
             "  trivet backup --to shop.backup --prefix shop/"
         })
 public final class BackupCommand extends ClientCommand {
+    private static final int TEAMS_ATTEMPTS = 3;
+
     private static final long ABORT_SECONDS = 10;
 
     // Picocli would demand a required option also for the subcommands.
@@ -55,7 +62,7 @@ public final class BackupCommand extends ClientCommand {
             description = "Needs room for an uncompressed copy. Default: the target's directory, or TMPDIR for S3.")
     private Path temporaryDirectory;
 
-    @Option(names = "--users", description = "Also saves the users of the cluster. This needs an operator.")
+    @Option(names = "--users", description = "Also saves the hashes of the users' tokens. This needs an operator.")
     private boolean users;
 
     @Override
@@ -78,6 +85,9 @@ public final class BackupCommand extends ClientCommand {
             if (users) {
                 job.includeUsers();
             }
+            if (prefix.isEmpty()) {
+                job.includeTeams(this::readTeams);
+            }
             Runtime.getRuntime().addShutdownHook(new Thread(() -> abortBriefly(job)));
             return job.run(target, temporary, keep == null ? 0 : keep);
         });
@@ -88,6 +98,20 @@ public final class BackupCommand extends ClientCommand {
     private static Path systemTemporaryDirectory() {
         String variable = System.getenv().getOrDefault("TMPDIR", "");
         return Path.of(variable.isEmpty() ? System.getProperty("java.io.tmpdir") : variable);
+    }
+
+    /** A complete copy of the keys is worth saving, even if the teams cannot be read. */
+    private Optional<JsonObject> readTeams() {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return Optional.of(Teams.read(client.admin()).toJson());
+            } catch (TrivetException failure) {
+                if (attempt == TEAMS_ATTEMPTS) {
+                    streams.tell("The backup will lack the users, quotas and history rules. " + failure.getMessage());
+                    return Optional.empty();
+                }
+            }
+        }
     }
 
     /** A silent S3 server must not keep the command from ending. Java does not wait for the inner thread. */

@@ -110,7 +110,8 @@ final class BackupOutput implements ProgressListener {
                 .row("Prefix", header.prefix().isEmpty() ? "none: all keys" : header.prefix())
                 .row("Keys", count(contents.keys()))
                 .row("Size", SizeText.format(backup.fileBytes()) + ", for " + values)
-                .row("Users", header.users().isPresent() ? "included" : "not included")
+                .row("Teams", header.teams().isPresent() ? "users, quotas and history rules" : "not included")
+                .row("Tokens", header.users().isPresent() ? "included as hashes" : "not included")
                 .row("Cluster id", header.clusterId())
                 .row("Release", header.release())
                 .print(streams);

@@ -85,7 +85,8 @@ public final class QuotaCommand {
                         useAndLimit(quota, "bytes", SizeText::format),
                         useAndLimit(quota, "keys", PrintableText::count),
                         useAndLimit(quota, "deleted_bytes", SizeText::format) + " in "
-                                + useAndLimit(quota, "deleted_keys", PrintableText::count) + " keys",
+                                + useAndLimit(quota, "deleted_keys", PrintableText::count)
+                                + (quota.getLong("deleted_keys", 0L) == 1 ? " key" : " keys"),
                         quota.containsKey("used_percent") ? quota.getLong("used_percent") + " %" : "?",
                         quota.getString("state")));
         table.print(streams);

@@ -28,7 +28,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Writes the keys of a backup into the cluster.",
             "Checks the whole file first. Leaves out locks and expired keys, and deletes no key. After an"
-                    + " interruption, run the same command again."
+                    + " interruption, run the same command again.",
+            "An empty cluster also gets the backup's quotas and history rules, and its users if you confirm them."
         },
         footer = {
             "  trivet restore /var/backups/trivet/",
@@ -56,7 +57,12 @@ public final class RestoreCommand extends ClientCommand {
     @Option(names = "--dry-run", description = "Only reports what would happen.")
     private boolean dryRun;
 
-    @Option(names = "--users", description = "Restores the users of the cluster instead of the keys.")
+    @Option(
+            names = "--teams",
+            description = "Restores no keys, but the users, quotas and history rules that the cluster lacks.")
+    private boolean teams;
+
+    @Option(names = "--users", description = "Restores no keys, but the users and tokens of 'trivet backup --users'.")
     private boolean users;
 
     @Override
@@ -65,9 +71,20 @@ public final class RestoreCommand extends ClientCommand {
             throw CliFailure.usage("--skip must not be empty, because it would leave out every key.");
         }
         BackupLocation location = BackupLocation.parse(source, System.getenv());
-        if (users) {
-            return restoreUsers(BackupOutput.run(
-                    streams, progress -> BackupSource.of(location, prefix).verify(entry -> {}, progress)));
+        TeamsRestore teamsRestore = new TeamsRestore(vertx, client, streams, dryRun);
+        if (teams && (users || !prefix.isEmpty())) {
+            throw CliFailure.usage("--teams excludes --users and --prefix.");
+        } else if (users || teams) {
+            StoredBackup backup = BackupOutput.run(
+                    streams, progress -> BackupSource.of(location, prefix).verify(entry -> {}, progress));
+            if (users) {
+                restoreUsers(backup);
+            } else {
+                teamsRestore.onRequest(backup);
+            }
+            String summary = dryRun ? "This was a dry run. Nothing was changed." : "Done. No key was changed.";
+            return printResult(
+                    JsonObject.of("backup", BackupOutput.json(backup), "dry_run", dryRun), () -> streams.tell(summary));
         }
         RestoreOptions options = new RestoreOptions(prefix, skip, existing, dryRun);
         RestoreJob.Result result =
@@ -84,19 +101,23 @@ public final class RestoreCommand extends ClientCommand {
         } catch (BackupException failure) {
             throw BackupOutput.withExitCode(failure);
         }
+        if (prefix.isEmpty()) {
+            teamsRestore.afterKeys(result);
+        }
         return 0;
     }
 
-    private int restoreUsers(StoredBackup backup) {
+    private void restoreUsers(StoredBackup backup) {
         JsonObject saved = backup.contents()
                 .header()
                 .users()
-                .orElseThrow(
-                        () -> CliFailure.usage(backup.path() + " was saved without --users. Nothing was changed."));
+                .orElseThrow(() -> CliFailure.usage(
+                        backup.path() + " was saved without --users, so it has no tokens. Nothing was changed."
+                                + " To restore the users without tokens, use --teams."));
         UsersJson.parseCluster(saved.encode())
                 .entries()
-                .forEach(entry -> streams.tellPerson(
-                        "The backup has the " + entry.user().role().text() + " " + entry.name() + "."));
+                .forEach(entry ->
+                        streams.tell("The backup has the " + entry.user().role().text() + " " + entry.name() + "."));
         JsonObject current = client.admin().users().await();
         long version = current.getLong("version");
         if (version > 0 && existing != Existing.OVERWRITE && !saved.equals(current.getJsonObject("cluster"))) {
@@ -108,9 +129,6 @@ public final class RestoreCommand extends ClientCommand {
         if (!dryRun) {
             client.admin().replaceUsers(saved, version).await();
         }
-        return done(
-                JsonObject.of("backup", BackupOutput.json(backup), "dry_run", dryRun),
-                dryRun ? "This was a dry run. Nothing was changed." : "Restored the users, and no keys.");
     }
 
     private void tellFurtherVersions(RestoreJob.Result result) {

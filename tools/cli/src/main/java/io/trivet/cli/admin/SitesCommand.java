@@ -6,6 +6,7 @@ import io.trivet.cli.terminal.AlignedTable;
 import io.trivet.cli.terminal.CliFailure;
 import io.trivet.cli.terminal.PrintableText;
 import io.trivet.client.TrivetClient;
+import io.trivet.client.impl.CallerUsers;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
@@ -56,7 +57,8 @@ public final class SitesCommand extends ClientCommand {
     public static Optional<JsonObject> tryStatus(TrivetClient client) {
         return client.admin()
                 .whoami()
-                .compose(user -> user.getString("role").matches("viewer|operator")
+                .compose(identity -> CallerUsers.of(identity)
+                                .anyMatch(user -> user.getString("role").matches("viewer|operator"))
                         ? client.admin().sites().map(Optional::of)
                         : Future.succeededFuture(Optional.<JsonObject>empty()))
                 .timeout(TRY_TIMEOUT_SECONDS, TimeUnit.SECONDS)

@@ -150,7 +150,7 @@ public final class UsersCommand {
                         + " The users of a running cluster take precedence; change those with --cluster.");
             } else {
                 note("The change is stored in the cluster at "
-                        + cluster.toClientOptions(environment).getAddresses().get(0) + ".");
+                        + cluster.withoutToken(environment).getAddresses().get(0) + ".");
             }
         });
     }
@@ -265,13 +265,13 @@ public final class UsersCommand {
         @Option(
                 names = "--oidc-subject",
                 paramLabel = "SUBJECT",
-                description = "Accepts this subject of OIDC_ISSUER. Creates no token.")
+                description = "Accepts this subject of OIDC_ISSUER, or PROVIDER::SUBJECT. Creates no token.")
         private List<String> subjects = new ArrayList<>();
 
         @Option(
                 names = "--oidc-group",
                 paramLabel = "GROUP",
-                description = "Accepts this group of OIDC_ISSUER. Creates no token.")
+                description = "Accepts this group of OIDC_ISSUER, or PROVIDER::GROUP. Creates no token.")
         private List<String> groups = new ArrayList<>();
 
         @Option(names = "--no-token", description = "Creates no token.")

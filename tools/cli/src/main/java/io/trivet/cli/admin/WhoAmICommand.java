@@ -3,6 +3,7 @@ package io.trivet.cli.admin;
 import io.trivet.api.TrivetException;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.AlignedTable;
+import io.trivet.client.impl.CallerUsers;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -21,13 +22,20 @@ public final class WhoAmICommand extends ClientCommand {
             streams.printJson(user);
             return 0;
         }
-        new AlignedTable()
-                .row("User", user.getString("name"))
-                .row("Role", user.getString("role"))
-                .row("Reads", prefixes(user.getJsonArray("read")))
-                .row("Writes", prefixes(user.getJsonArray("write")))
-                .print(streams);
-        streams.printFields("");
+        if (user.containsKey("person")) {
+            streams.printFields(
+                    "Signed in as " + user.getString("person") + ", with the subject " + user.getString("subject"));
+            streams.printFields("");
+        }
+        CallerUsers.of(user).forEach(each -> {
+            new AlignedTable()
+                    .row("User", each.getString("name"))
+                    .row("Role", each.getString("role"))
+                    .row("Reads", prefixes(each.getJsonArray("read")))
+                    .row("Writes", prefixes(each.getJsonArray("write")))
+                    .print(streams);
+            streams.printFields("");
+        });
         QuotaCommand.print(user, streams);
         return 0;
     }

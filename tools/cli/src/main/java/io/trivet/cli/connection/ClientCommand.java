@@ -30,8 +30,12 @@ public abstract class ClientCommand {
     /** Returns the exit code, or throws a {@link CliFailure} or a failure of the client. */
     protected abstract int run();
 
+    protected TrivetClientOptions clientOptions(Map<String, String> environment) {
+        return shared.toClientOptions(environment);
+    }
+
     public final int execute(CliRuntime runtime, Map<String, String> environment, StandardStreams streams) {
-        options = shared.toClientOptions(environment);
+        options = clientOptions(environment);
         this.streams = streams;
         vertx = runtime.vertx();
         client = TrivetClient.create(vertx, options);

@@ -1,5 +1,7 @@
 package io.trivet.cli.connection;
 
+import io.trivet.cli.login.LoginFile;
+import io.trivet.cli.login.RenewingToken;
 import io.trivet.cli.terminal.CliFailure;
 import io.trivet.client.TrivetClientOptions;
 import java.io.BufferedInputStream;
@@ -57,7 +59,7 @@ public final class ClusterOptions {
             names = "--token-file",
             order = 5,
             paramLabel = "FILE",
-            description = "A file with your token, instead of TRIVET_TOKEN.")
+            description = "A file with your token. Default: TRIVET_TOKEN or TRIVET_TOKEN_FILE.")
     private File tokenFile;
 
     @Option(
@@ -100,28 +102,58 @@ public final class ClusterOptions {
     }
 
     public TrivetClientOptions toClientOptions(Map<String, String> environment) {
-        Optional<List<String>> urls = choose(url, environment.get("TRIVET_URL"))
-                .map(list -> Stream.of(list.split(",")).map(String::strip).toList());
-        // The file's token must never go to another cluster.
-        Optional<ClientFile> file =
-                ClientFile.find(environment).filter(found -> found.urls().containsAll(urls.orElse(List.of())));
-        Optional<String> certPath = choose(certificate, environment.get("TRIVET_CERT"));
-        Optional<String> token = choose(
-                        tokenFile == null ? null : readToken(tokenFile, "--token-file"),
-                        environment.get("TRIVET_TOKEN"))
-                .or(() -> file.flatMap(ClientFile::token)
-                        .filter(unused -> certPath.isEmpty())
-                        .map(path -> readToken(path.toFile(), "the client file's 'token_file'")));
+        TrivetClientOptions options = withoutToken(environment);
+        if (tokenFile != null) {
+            return withTokenOf(tokenFile, "--token-file", options);
+        }
+        return choose(null, environment.get("TRIVET_TOKEN"))
+                .map(options::setToken)
+                .or(() -> choose(null, environment.get("TRIVET_TOKEN_FILE"))
+                        .map(path -> withTokenOf(new File(path), "TRIVET_TOKEN_FILE", options)))
+                .or(() -> loginFile(environment, options)
+                        .flatMap(file -> file.read().map(login -> new RenewingToken(file, login)))
+                        .map(options::setTokenSupplier))
+                .or(() -> clientFile(environment)
+                        .flatMap(ClientFile::token)
+                        .filter(unused -> options.getCertPath() == null)
+                        .map(path -> withTokenOf(path.toFile(), "the client file's 'token_file'", options)))
+                .orElse(options);
+    }
+
+    public TrivetClientOptions withoutToken(Map<String, String> environment) {
+        Optional<ClientFile> file = clientFile(environment);
         Optional<String> caPath = choose(authorities, environment.get("TRIVET_CACERT"))
                 .or(() -> file.flatMap(ClientFile::authorities).map(Path::toString));
         return new TrivetClientOptions()
-                .setAddresses(urls.or(() -> file.map(ClientFile::urls)).orElse(List.of(DEFAULT_URL)))
+                .setAddresses(
+                        urls(environment).or(() -> file.map(ClientFile::urls)).orElse(List.of(DEFAULT_URL)))
                 .setLoadBalancer(loadBalancer)
                 .setTimeout(timeout)
-                .setToken(token.orElse(null))
                 .setCaPath(caPath.orElse(null))
-                .setCertPath(certPath.orElse(null))
+                .setCertPath(choose(certificate, environment.get("TRIVET_CERT")).orElse(null))
                 .setKeyPath(choose(privateKey, environment.get("TRIVET_KEY")).orElse(null));
+    }
+
+    /** The client follows a regular file, but a pipe can be read only once. */
+    private static TrivetClientOptions withTokenOf(File file, String origin, TrivetClientOptions options) {
+        String token = readToken(file, origin);
+        return file.isFile() ? options.setTokenFile(file.getPath()) : options.setToken(token);
+    }
+
+    /** Returns empty if the user has no home directory. */
+    public static Optional<LoginFile> loginFile(Map<String, String> environment, TrivetClientOptions cluster) {
+        return ClientFile.ofUser(environment).map(file -> LoginFile.of(file.resolveSibling("logins.json"), cluster));
+    }
+
+    private Optional<List<String>> urls(Map<String, String> environment) {
+        return choose(url, environment.get("TRIVET_URL"))
+                .map(list -> Stream.of(list.split(",")).map(String::strip).toList());
+    }
+
+    /** The file's token must never go to another cluster. */
+    private Optional<ClientFile> clientFile(Map<String, String> environment) {
+        return ClientFile.find(environment)
+                .filter(found -> found.urls().containsAll(urls(environment).orElse(List.of())));
     }
 
     private static Optional<String> choose(Object option, String variable) {

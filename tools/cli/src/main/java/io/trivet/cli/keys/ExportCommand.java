@@ -76,7 +76,7 @@ public class ExportCommand extends ClientCommand {
         });
         if (listed > entries.size()) {
             long count = listed - entries.size();
-            streams.tell(describeLeftOut(count + (count == 1 ? " key" : " keys") + " with a TTL or a lease"));
+            streams.tell(describeLeftOut(PrintableText.plural(count, "key") + " with a TTL or a lease"));
         }
         return entries;
     }

@@ -1,6 +1,7 @@
 package io.trivet.cli.keys;
 
 import io.trivet.api.KeyHistory;
+import io.trivet.api.impl.DurationText;
 import io.trivet.cli.admin.StatusCommands;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.AlignedTable;
@@ -103,8 +104,7 @@ public final class HistoryCommand extends ClientCommand {
         JsonObject all = client.admin().historyRules().await();
         AlignedTable table = new AlignedTable().row("PREFIX", "VERSIONS", "FOR", "UNDO BACK TO");
         StatusCommands.objects(all, "rules").forEach(rule -> {
-            Duration time = Duration.ofMillis(rule.getLong("for_ms"));
-            String text = time.equals(Duration.ofDays(time.toDays())) ? time.toDays() + "d" : time.toMinutes() + "m";
+            String text = DurationText.format(rule.getLong("for_ms"));
             table.row(rule.getString("prefix"), rule.getInteger("versions"), text, rule.getString("since"));
         });
         return printResult(all, () -> table.print(streams));

@@ -23,6 +23,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Stack;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -152,7 +153,7 @@ public final class KeyCommands {
                 "  trivet put greeting hello",
                 "  trivet put logo --file logo.png --content-type image/png",
                 "  date | trivet put started --ttl 1h --if-absent",
-                "  trivet put services/web/$HOSTNAME 10.0.0.7:80 --while ./server --port 80",
+                "  trivet put services/web/$HOSTNAME 10.0.0.7:80 --register --while ./server",
                 "  trivet put flags -- --verbose"
             })
     public static final class Put extends Write {
@@ -185,6 +186,11 @@ public final class KeyCommands {
         private String contentType;
 
         @Option(
+                names = "--register",
+                description = "With --while: creates a lost key again, instead of stopping the command.")
+        private boolean register;
+
+        @Option(
                 names = "--while",
                 paramLabel = "COMMAND...",
                 parameterConsumer = RemainingArguments.class,
@@ -200,6 +206,9 @@ public final class KeyCommands {
             }
             if (ifAbsent && options.getIfMatch() != null) {
                 throw CliFailure.usage("Give either --if-absent or --if-match, not both.");
+            }
+            if (register && command == null) {
+                throw CliFailure.usage("--register needs --while and a command.");
             }
             if (command != null) {
                 return runWhileOwned(options);
@@ -219,12 +228,20 @@ public final class KeyCommands {
             Duration lease = ttl == null ? Duration.ofSeconds(15) : ttl;
             SupervisedCommand child = new SupervisedCommand(streams, command, lease.dividedBy(10));
             try {
-                return await(() -> child.runWith(client.putOwned(key, bytes, type, lease), owned -> Map.of()));
+                return await(() -> register
+                        ? child.runWith(client.register(key, bytes, type, lease, this::tellState))
+                        : child.runWith(client.putOwned(key, bytes, type, lease), owned -> Map.of()));
             } catch (IllegalArgumentException invalid) {
                 throw new IllegalArgumentException(invalid.getMessage().replace("'lease'", "--ttl"), invalid);
             } catch (OutcomeUnknownException unknown) {
                 throw new CliFailure(CliFailure.UNKNOWN, unknown.getMessage() + " The command was not started.");
             }
+        }
+
+        private void tellState(Optional<String> problem) {
+            String state = problem.map(reason -> "is not registered, and trivet keeps trying. " + reason)
+                    .orElse("is registered.");
+            streams.tell("'" + key + "' " + state);
         }
 
         private Buffer readValue() {

@@ -7,6 +7,7 @@ import io.trivet.api.impl.LockPrefix;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.AlignedTable;
 import io.trivet.cli.terminal.PrintableText;
+import io.trivet.client.impl.CallerUsers;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +55,8 @@ public final class ListLocksCommand extends ClientCommand {
     /** A user with all keys also gets the locks of the top folders, because teams usually own those. */
     private List<String> usualPrefixes() {
         List<String> owned = new ArrayList<>();
-        client.admin().whoami().await().getJsonArray("read").forEach(each -> owned.add((String) each));
+        CallerUsers.of(client.admin().whoami().await())
+                .forEach(user -> user.getJsonArray("read").forEach(each -> owned.add((String) each)));
         // For a user without any keys, this list fails with the server's explanation.
         if (owned.isEmpty() || owned.contains("")) {
             ListOptions withoutValues = new ListOptions().setValues(false).setLimit(1_000);

@@ -4,6 +4,7 @@ import io.trivet.api.TrivetException;
 import io.trivet.cli.terminal.CliFailure;
 import io.trivet.cli.terminal.StandardStreams;
 import io.trivet.client.Lease;
+import io.trivet.client.Registration;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -42,26 +43,41 @@ final class SupervisedCommand {
         ProcessSignal.handleAll(this::onSignal);
     }
 
-    /** Returns the exit code. */
+    /** Returns the exit code. The loss of the lease stops the command. */
     int runWith(Future<Lease> acquired, Function<Lease, Map<String, String>> variables) {
-        CompletableFuture.anyOf(
-                        interrupted,
-                        acquired.otherwiseEmpty().toCompletionStage().toCompletableFuture())
-                .join();
-        synchronized (this) {
-            if (interrupted.isDone()) {
-                // Closing the client leaves the lock's queue.
-                return interrupted.join();
+        boolean started = startAfter(acquired, lease -> {
+            if (!lease.isHeld()) {
+                throw new CliFailure(CliFailure.LOCK_LOST, "The lease was over before the command could start.");
             }
-            start(acquired.await(), variables.apply(acquired.result()));
-        }
-        return supervise(acquired.result());
+            return variables.apply(lease);
+        });
+        return started ? supervise(acquired.result()) : interrupted.join();
     }
 
-    private void start(Lease lease, Map<String, String> variables) {
-        if (!lease.isHeld()) {
-            throw new CliFailure(CliFailure.LOCK_LOST, "The lease was over before the command could start.");
+    /** Returns the exit code. The command outlasts any loss of the key, and closing the client deletes the key. */
+    int runWith(Future<Registration> registration) {
+        if (!startAfter(registration, unused -> Map.of())) {
+            return interrupted.join();
         }
+        process.onExit().join();
+        tellAbout(stop());
+        return process.exitValue();
+    }
+
+    /** Returns false if a signal comes first. Closing the client then leaves the lock's queue. */
+    private <T> boolean startAfter(Future<T> ready, Function<T, Map<String, String>> variables) {
+        CompletableFuture.anyOf(
+                        interrupted, ready.otherwiseEmpty().toCompletionStage().toCompletableFuture())
+                .join();
+        synchronized (this) {
+            if (!interrupted.isDone()) {
+                start(variables.apply(ready.await()));
+            }
+            return process != null;
+        }
+    }
+
+    private void start(Map<String, String> variables) {
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         builder.environment().putAll(variables);
         // The launcher script replaces LC_ALL, and the command must get the user's value.
@@ -104,15 +120,19 @@ final class SupervisedCommand {
                     : describe(survivors);
             throw new CliFailure(CliFailure.LOCK_LOST, lost.getNow("The lease is lost.") + " " + outcome);
         }
-        if (!survivors.isEmpty()) {
-            streams.tell(describe(survivors));
-        }
+        tellAbout(survivors);
         try {
             lease.release().await();
         } catch (TrivetException failure) {
             streams.tell("'" + lease.key() + "' may stay taken until its lease expires. " + failure.getMessage());
         }
         return process.exitValue();
+    }
+
+    private void tellAbout(List<ProcessHandle> survivors) {
+        if (!survivors.isEmpty()) {
+            streams.tell(describe(survivors));
+        }
     }
 
     private static String describe(List<ProcessHandle> survivors) {

@@ -143,7 +143,8 @@ public final class UndoCommand extends KeyCommands.OnKey {
             askToType("undo");
         }
         try {
-            List<String> left = client.undo(plan, done -> streams.tell(done + " of " + count + " keys ..."))
+            List<String> left = client.undo(
+                            plan, done -> streams.tell(done + " of " + PrintableText.plural(count, "key") + " ..."))
                     .await();
             streams.tell("Changed keys: " + (count - left.size()) + ".");
             return left;

@@ -6,6 +6,7 @@ import io.trivet.api.impl.SizeText;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.AlignedTable;
 import io.trivet.cli.terminal.MoveProgressBar;
+import io.trivet.cli.terminal.PrintableText;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -53,7 +54,8 @@ public final class UsageCommand extends ClientCommand {
                 long updates = total.keys / keysPerUpdate;
                 keysOf(page).forEach(this::add);
                 if (total.keys / keysPerUpdate > updates) {
-                    progress.show("Counted " + total.keys + " keys with " + SizeText.format(total.bytes) + ".");
+                    progress.show("Counted " + PrintableText.plural(total.keys, "key") + " with "
+                            + SizeText.format(total.bytes) + ".");
                 }
                 list.setAfter(page.next().orElse(null));
             } while (list.getAfter() != null);

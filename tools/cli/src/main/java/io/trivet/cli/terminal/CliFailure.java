@@ -15,6 +15,7 @@ public final class CliFailure extends RuntimeException {
     public static final int LOCK_LOST = 7;
     public static final int NOT_READY = 8;
     public static final int VALUES_LOST = 9;
+    public static final int DIFFERS = 10;
     public static final int CANNOT_RUN = 127;
     public static final int CLOSED_PIPE = 141;
 
@@ -22,6 +23,7 @@ public final class CliFailure extends RuntimeException {
             Map.entry("addresses", "--url (TRIVET_URL)"),
             Map.entry("loadBalancer", "--load-balancer"),
             Map.entry("token", "--token-file (TRIVET_TOKEN)"),
+            Map.entry("tokenFile", "--token-file (TRIVET_TOKEN_FILE)"),
             Map.entry("caPath", "--cacert (TRIVET_CACERT)"),
             Map.entry("certPath", "--cert (TRIVET_CERT)"),
             Map.entry("keyPath", "--key (TRIVET_KEY)"),
@@ -56,7 +58,12 @@ public final class CliFailure extends RuntimeException {
             case "malformed-content" -> USAGE;
             default -> NOT_DONE;
         };
-        String hint = failure.status() == 401 ? " Set TRIVET_TOKEN to a valid token, or use --token-file." : "";
+        // A 401 with a subject is about a valid token that matches no user, so another sign-in would not help.
+        boolean needsToken = failure.status() == 401 && !failure.problem().containsKey("subject");
+        String hint = needsToken ? " Set TRIVET_TOKEN to a valid token, or use --token-file." : "";
+        if (needsToken && failure.problem().containsKey("sign_in")) {
+            hint += " Without such a token, run 'trivet login'.";
+        }
         if (failure.getMessage().contains("Use https://")) {
             hint = " Add --url https://HOST:PORT --cacert FILE --token-file FILE."
                     + " The directory of a local cluster has these files as certs/ca.crt and token."

@@ -60,8 +60,7 @@ public final class EntryFormat {
     }
 
     public static String text(byte[] value) {
-        String size = value.length == 1 ? "1 byte" : value.length + " bytes";
-        return asText(value).orElse("(" + size + " of binary data)");
+        return asText(value).orElse("(" + PrintableText.plural(value.length, "byte") + " of binary data)");
     }
 
     private static Optional<String> asText(byte[] value) {

@@ -75,7 +75,7 @@ final class UsersCommandTest {
         String second = run(0, "token shop --expires 2999-01-31");
         assertEquals(
                 List.of("shop/", "prices/"),
-                authenticate(token).result().user().read().texts());
+                authenticate(token).result().users().get(0).read().texts());
         assertFalse(Files.readString(file).contains(token));
 
         String id = StoredToken.of(token, Instant.MAX).id();
@@ -130,6 +130,8 @@ final class UsersCommandTest {
     @Test
     void newPermissionsKeepTheTokens() throws IOException {
         run(0, "set shop --role viewer --read a/");
-        assertEquals(List.of("a/"), authenticate(token).result().user().read().texts());
+        assertEquals(
+                List.of("a/"),
+                authenticate(token).result().users().get(0).read().texts());
     }
 }

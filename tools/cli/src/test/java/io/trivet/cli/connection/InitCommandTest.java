@@ -15,6 +15,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -131,14 +132,25 @@ final class InitCommandTest {
 
     @Test
     void commandsUseTheClientFileOnlyForItsOwnUrls() throws IOException {
-        String token = files(out).get("admin.token").strip();
+        String token = out.toRealPath().resolve("admin.token").toString();
 
         assertEquals("https://10.0.0.1:8000", optionsFor("").getAddresses().get(0));
         assertEquals(
                 out.toRealPath().resolve("ca.crt").toString(), optionsFor("").getCaPath());
-        assertEquals(token, optionsFor("").getToken());
-        assertEquals(token, optionsFor("https://10.0.0.2:8000").getToken());
-        assertNull(optionsFor("https://10.0.0.2:8000,https://other:8000").getToken());
+        assertEquals(token, optionsFor("").getTokenFile());
+        assertEquals(token, optionsFor("https://10.0.0.2:8000").getTokenFile());
+        assertNull(optionsFor("https://10.0.0.2:8000,https://other:8000").getTokenFile());
+    }
+
+    @Test
+    void theVariablesOverrideTheTokenOfTheClientFile() {
+        String file = out.resolve("backup.token").toString();
+        Map<String, String> environment = new HashMap<>(Map.of("HOME", home.toString(), "TRIVET_TOKEN_FILE", file));
+        assertEquals(file, new ClusterOptions().toClientOptions(environment).getTokenFile());
+        environment.put("TRIVET_TOKEN", "t");
+        TrivetClientOptions options = new ClusterOptions().toClientOptions(environment);
+        assertEquals("t", options.getToken());
+        assertNull(options.getTokenFile());
     }
 
     private static TrivetClientOptions optionsFor(String urls) {

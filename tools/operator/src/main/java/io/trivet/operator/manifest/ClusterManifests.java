@@ -35,6 +35,7 @@ public final class ClusterManifests {
 
     private static final long MEMORY_FOR_POSTGRES_DEFAULTS = 512 << 20;
     private static final long STORAGE_FOR_POSTGRES_DEFAULTS = 10L << 30;
+    private static final int CONNECTIONS_FOR_POSTGRES_DEFAULTS = 100;
     private static final KubernetesSerialization KUBERNETES = new KubernetesSerialization();
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED).build();
@@ -229,6 +230,11 @@ public final class ClusterManifests {
             settings.putAll(PostgresSizes.settings(memory, storage));
         } else if (storage < STORAGE_FOR_POSTGRES_DEFAULTS) {
             settings.put("max_wal_size", PostgresSizes.maxWalSize(memory, storage));
+        }
+        int connections = PostgresSizes.maxConnections(
+                spec.at("/workers/settings/STORAGE_THREADS").asInt(1));
+        if (connections > CONNECTIONS_FOR_POSTGRES_DEFAULTS) {
+            settings.put("max_connections", Integer.toString(connections));
         }
         spec.at("/postgres/sidecar/settings")
                 .properties()

@@ -33,6 +33,13 @@ public final class ClusterSecrets {
     private static final String USERS_FILE = "users.json";
     private static final String REPLACE_AUTHORITY = "replace the authority as docs/how-to/kubernetes.md describes.";
 
+    /** The names of the operator's own users end with these words. */
+    private static final List<Map.Entry<String, UserRole>> LOGINS = List.of(
+            Map.entry("admin", UserRole.OPERATOR),
+            Map.entry("client", UserRole.CLIENT),
+            Map.entry("monitoring", UserRole.VIEWER),
+            Map.entry("backup", UserRole.BACKUP));
+
     private final DesiredCluster cluster;
     private final Function<String, Map<String, String>> stored;
     private final List<Secret> changed = new ArrayList<>();
@@ -48,17 +55,19 @@ public final class ClusterSecrets {
             put("postgres", Map.of("password", StoredToken.randomToken()));
         }
         Optional<String> authority = Optional.ofNullable(certificate.get("ca.crt"));
-        List<UserEntry> users = List.of(
-                login("admin", UserRole.OPERATOR, authority),
-                login("client", UserRole.CLIENT, authority),
-                login("monitoring", UserRole.VIEWER, authority),
-                login("backup", UserRole.BACKUP, authority));
+        List<UserEntry> users = LOGINS.stream()
+                .map(own -> login(own.getKey(), own.getValue(), authority))
+                .toList();
         put("logins", Map.of(USERS_FILE, UsersJson.format(withFurtherUsers(users))));
         // Otherwise only the first backup would reveal this, hours later.
         cluster.text("/backup/secret")
                 .filter(name -> stored.apply(name).isEmpty())
                 .ifPresent(name -> problems.add("Backups will fail, because the Secret " + name
                         + " is missing or empty. Store the credentials in it."));
+    }
+
+    public static boolean isOwnLogin(DesiredCluster cluster, String user) {
+        return LOGINS.stream().anyMatch(own -> cluster.nameOf(own.getKey()).equals(user));
     }
 
     /** The Secrets to create or replace. Each depends only on earlier ones, so the caller may stop at any point. */
@@ -118,7 +127,10 @@ public final class ClusterSecrets {
         put(suffix, content);
         Optional<List<String>> keys = role == UserRole.CLIENT ? Optional.of(List.of("")) : Optional.empty();
         StoredToken token = StoredToken.of(content.get("token").strip(), TOKEN_EXPIRY);
-        return new UserEntry(User.of(name, role, keys, keys), List.of(token), Optional.empty(), OidcNames.NONE);
+        // A cluster stores users only if it has an emergency operator.
+        boolean emergency = role == UserRole.OPERATOR;
+        return new UserEntry(
+                User.of(name, role, keys, keys), List.of(token), Optional.empty(), OidcNames.NONE, emergency);
     }
 
     private UserDirectory withFurtherUsers(List<UserEntry> own) {

@@ -74,6 +74,11 @@ public record DesiredCluster(String name, String namespace, JsonNode spec) {
         return name + "-" + suffix;
     }
 
+    /** Returns a command in quotes, which works whatever the reader's current namespace is. */
+    public String kubectl(String arguments) {
+        return "'kubectl -n " + namespace + " " + arguments + "'";
+    }
+
     public String workerName(int ordinal) {
         return nameOf("worker-" + ordinal);
     }

@@ -243,9 +243,9 @@ public final class StepPlanner {
     }
 
     /** Kubernetes knows no reason if the worker runs but waits, for example with a wrong password for PostgreSQL. */
-    private static String explain(WorkerPod pod) {
+    private String explain(WorkerPod pod) {
         return pod.problem().isEmpty() && pod.state() == State.NOT_READY && pod.isOlderThan(STUCK)
-                ? "If this lasts, 'kubectl logs " + pod.name() + "' shows why."
+                ? "If this lasts, " + cluster.kubectl("logs " + pod.name()) + " shows why."
                 : pod.problem();
     }
 

@@ -6,7 +6,7 @@ import java.time.Duration;
  * A worker's pod as Kubernetes shows it.
  *
  * @param age how long the pod has been ready, or not ready
- * @param outdated whether the pod was made for another spec than the StatefulSet's
+ * @param outdated whether the pod was made for another spec than the StatefulSet's, or before a requested restart
  * @param claimDeleted whether a person has deleted the pod's claim, so that the data ends with the pod
  * @param problem the reason why the pod does not run; empty if Kubernetes knows none
  */

@@ -124,6 +124,7 @@ final class ClusterManifestsTest {
             controllers: {count: 0}                                    | false
             postgres: {sidecar: {storage: 1Ti}}                        | false
             http: {usersSecret: users}                                 | false
+            teams: {configMap: a, prune: true}                         | false
             backup: {to: "s3://a", secret: b}                          | false
             """)
     void onlyAChangeOfTheirPodsRestartsTheWorkers(String change, boolean restarts) {
@@ -149,6 +150,13 @@ final class ClusterManifestsTest {
         PodTemplateSpec pod = workerPod("{image: a, postgres: {sidecar: {storage: 1Gi}}}");
         List<String> arguments = pod.getSpec().getInitContainers().get(0).getArgs();
         assertEquals("--max_wal_size=102MB", arguments.get(1));
+    }
+
+    @Test
+    void manyStorageThreadsGetMoreConnections() {
+        PodTemplateSpec pod = workerPod("{image: a, workers: {settings: {STORAGE_THREADS: 8}}}");
+        List<String> arguments = pod.getSpec().getInitContainers().get(0).getArgs();
+        assertEquals("--max_connections=124", arguments.get(1));
     }
 
     @Test

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.auth.UserEntry;
+import io.trivet.auth.UsersJson;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -80,6 +83,18 @@ final class ClusterSecretsTest {
         Map<String, String> old = stored.remove("demo-client");
         assertEquals(List.of("demo-client", "demo-logins"), update(SIMPLE, 0));
         assertNotEquals(old.get("token"), stored.get("demo-client").get("token"));
+    }
+
+    @Test
+    void onlyTheAdministratorIsAnEmergencyOperator() {
+        String file = stored.get("demo-logins").get("users.json");
+
+        assertEquals(
+                List.of("demo-admin"),
+                UsersJson.parse(Path.of("users.json"), file).entries().stream()
+                        .filter(UserEntry::emergency)
+                        .map(UserEntry::name)
+                        .toList());
     }
 
     @Test

@@ -1,0 +1,50 @@
+package io.trivet.teams;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.trivet.client.TrivetAdmin;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The caller has the users "shop" and "admins". {@code CliTeamsIT} has the cases that need no OpenID provider. */
+final class TeamsApplierTest {
+    /** Answers every request for a status. */
+    private static final String STATE = """
+            {"name": "shop", "users": [{"name": "shop"}, {"name": "admins"}], "subject": "ann",
+              "quotas": [], "rules": [], "version": 1, "file": {"users": []}, "cluster":
+              {"users": [{"name": "admins", "role": "operator", "oidc_groups": ["a"]}], "removed": []}}""";
+
+    private static List<String> changeGroups(String groups, String authenticatedBy) {
+        return compare("users: [{name: admins, role: operator, oidc_groups: " + groups + "}]", authenticatedBy);
+    }
+
+    private static List<String> compare(String file, String authenticatedBy) {
+        TrivetAdmin admin = (TrivetAdmin) Proxy.newProxyInstance(
+                TrivetAdmin.class.getClassLoader(),
+                new Class<?>[] {TrivetAdmin.class},
+                (proxy, method, arguments) ->
+                        Future.succeededFuture(new JsonObject(STATE).put("authenticated_by", authenticatedBy)));
+        Teams wanted = TeamsParser.parse("f", file);
+        return new TeamsApplier(null, admin).compare(wanted, entry -> false).changes();
+    }
+
+    @Test
+    void aCallerWithoutATokenKeepsItsGroups() {
+        assertThrows(IllegalArgumentException.class, () -> changeGroups("[b]", "oidc"));
+        assertThrows(IllegalArgumentException.class, () -> changeGroups("[]", "oidc"));
+        assertEquals(1, changeGroups("[b, a]", "oidc").size());
+        assertEquals(1, changeGroups("[b]", "token").size());
+    }
+
+    @Test
+    void theCallersSubjectCannotGoToAUserWithFewerRights() {
+        String file = "users: [{name: ann, role: %s, oidc_subjects: [ann]}]";
+
+        assertThrows(IllegalArgumentException.class, () -> compare(file.formatted("viewer"), "oidc"));
+        assertEquals(1, compare(file.formatted("operator"), "oidc").size());
+    }
+}
