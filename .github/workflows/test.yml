@@ -22,6 +22,7 @@ jobs:
           - slow
           - other-faults
           - other-slow
+          - guides
           - consul other-consul
           - full-disks
           - simulation

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.fixture.SelfCheckFailures;
 import io.trivet.fixture.TestRun;
 import io.trivet.fixture.Waits;
 import io.trivet.local.tools.LocalPorts;
 import io.trivet.system.cluster.ClientEventLoop;
-import io.trivet.system.cluster.SelfCheckLog;
 import io.trivet.system.cluster.TestHttpClient.Answer;
 import io.trivet.system.damage.DataDirNode;
 import io.trivet.system.damage.DatabaseFiles;
@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Damages pages of one node of three. {@code -Ddamages} and {@code -Dseed} control the random damages. */
+@SelfCheckFailures.CorruptsRows
 class DamagedPagesIT {
 
     private static final int DAMAGES = Integer.getInteger("damages", 20);
@@ -89,9 +90,6 @@ class DamagedPagesIT {
         writer.shutdownNow();
         nodes.forEach(DataDirNode::kill);
         loop.close();
-        SelfCheckLog selfChecks = new SelfCheckLog();
-        nodes.forEach(node -> selfChecks.read(node.log()));
-        selfChecks.assertEmpty();
     }
 
     @Test

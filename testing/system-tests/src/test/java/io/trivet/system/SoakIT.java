@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trivet.client.KeyView;
+import io.trivet.fixture.SelfCheckFailures;
 import io.trivet.fixture.Waits;
 import io.trivet.system.check.DatabaseChecker;
 import io.trivet.system.cluster.ClientEventLoop;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * have failed, and no sample may keep growing.
  */
 @EnabledIfSystemProperty(named = "soak", matches = "\\d+", disabledReason = "-Dsoak=120 runs it for 120 minutes")
+@SelfCheckFailures.CorruptsRows
 class SoakIT {
     private static final Path LOGS = Path.of("target", "soak-logs", "%tF-%<tH%<tM%<tS".formatted(LocalDateTime.now()));
     private static final int ROUNDS = Integer.getInteger("rounds", 12);

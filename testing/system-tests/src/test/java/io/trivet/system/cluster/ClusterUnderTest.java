@@ -55,7 +55,7 @@ public interface ClusterUnderTest extends AutoCloseable {
     /** Saves the logs and the status of all nodes. */
     void saveDiagnostics(Path location) throws IOException;
 
-    /** Stops the cluster and deletes its data. Fails if a node has logged a failed self-check. */
+    /** Stops the cluster and deletes its data. */
     @Override
     void close();
 

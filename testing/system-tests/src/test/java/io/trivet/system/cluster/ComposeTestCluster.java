@@ -1,7 +1,9 @@
 package io.trivet.system.cluster;
 
+import io.trivet.fixture.SelfCheckFailures;
 import io.trivet.fixture.TestRun;
 import io.trivet.local.tools.HttpAccess;
+import io.trivet.node.ClusterNode;
 import io.trivet.postgres.PostgresAccess;
 import io.trivet.system.cluster.HostShell.Result;
 import io.trivet.system.support.TimedWait;
@@ -139,10 +141,12 @@ public final class ComposeTestCluster implements ClusterUnderTest {
     public synchronized void close() {
         if (!closed) {
             closed = true;
-            SelfCheckLog selfChecks = new SelfCheckLog();
-            containers.keySet().forEach(name -> selfChecks.add(logOf(name)));
+            // Containers cannot write to the log that SelfCheckFailures reads.
+            containers.keySet().stream()
+                    .flatMap(name -> logOf(name).lines())
+                    .filter(line -> line.contains(ClusterNode.VIOLATION_MESSAGE) || line.contains(" UNREPAIRABLE "))
+                    .forEach(SelfCheckFailures::add);
             compose("--profile", "grow", "down", "-v", "-t", "2");
-            selfChecks.assertEmpty();
         }
     }
 

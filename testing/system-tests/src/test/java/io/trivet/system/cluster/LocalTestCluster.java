@@ -2,12 +2,14 @@ package io.trivet.system.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.trivet.fixture.SelfCheckFailures;
 import io.trivet.fixture.TestRun;
 import io.trivet.fixture.Waits;
 import io.trivet.local.cluster.LocalCluster;
 import io.trivet.local.cluster.TlsMode;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.local.tools.LocalPorts;
+import io.trivet.postgres.FileTrees;
 import io.trivet.postgres.PostgresAccess;
 import io.trivet.postgres.PostgresServer;
 import io.trivet.postgres.ProcessControl;
@@ -21,7 +23,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -69,7 +70,6 @@ public final class LocalTestCluster implements ClusterUnderTest {
     private final boolean clocks;
     private final boolean ownPostgres;
     private final TlsMode defaultTls;
-    private final SelfCheckLog selfChecks = new SelfCheckLog();
     private boolean closed;
 
     public LocalTestCluster(int controllers, int workers) throws IOException {
@@ -219,7 +219,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
 
     /** Drains the worker first if necessary. */
     public void remove(String worker) {
-        selfChecks.readAfter(() -> run("remove", worker), logOf(worker));
+        run("remove", worker);
         workerSet.remove(worker);
     }
 
@@ -236,7 +236,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
 
     /** Starts the worker with an empty database and waits until it is ready. */
     public void replace(String worker) {
-        selfChecks.readAfter(() -> run("replace", "-d", worker), logOf(worker));
+        run("replace", "-d", worker);
         workerSet.replace(worker);
     }
 
@@ -369,15 +369,15 @@ public final class LocalTestCluster implements ClusterUnderTest {
             // A killed worker leaves its PostgreSQL running.
             workers().forEach(worker -> postgres(worker.name()).kill());
         }
-        nodes().forEach(node -> selfChecks.read(logOf(node.name())));
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
+        try {
+            // A failed self-check fails the test only after this method has deleted the logs.
+            if (!SelfCheckFailures.peek().isEmpty()) {
+                saveDiagnostics(Path.of("target", "self-check-logs", Integer.toString(port)));
             }
+            FileTrees.delete(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        selfChecks.assertEmpty();
     }
 
     /** Returns a port for the first controller such that all ports derived from it are free. */

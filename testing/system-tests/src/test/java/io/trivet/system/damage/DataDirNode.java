@@ -81,10 +81,6 @@ public final class DataDirNode {
                 .start();
     }
 
-    public Path log() {
-        return log;
-    }
-
     public void stop() {
         process.destroy();
         await("the end", () -> !isAlive() && !postgres().isRunning());
