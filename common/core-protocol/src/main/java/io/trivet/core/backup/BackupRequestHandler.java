@@ -3,7 +3,9 @@ package io.trivet.core.backup;
 import io.trivet.core.Scheduler;
 import io.trivet.core.backup.BackupRequest.Step;
 import io.trivet.core.backup.BackupResponse.Status;
+import io.trivet.core.consensus.election.Proposer;
 import io.trivet.core.consensus.leader.Leader;
+import io.trivet.core.history.HistoryRules;
 import io.trivet.core.consensus.protocol.KeyInDoubtException;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.limit.Limit;
@@ -72,11 +74,7 @@ public final class BackupRequestHandler {
                     .map(BackupResponse.of(Status.DONE));
         }
         if (request.step() instanceof Step.InstallHistoryRules install) {
-            // Running writes may have begun under the previous rules (rule install-history-rule-everywhere).
-            return leader.cache()
-                    .updateMetadata(install.rules()::installIn)
-                    .compose(chosen -> leader.cache().awaitRunningTasks())
-                    .map(BackupResponse.of(Status.DONE));
+            return install(install.rules(), leader).map(BackupResponse.of(Status.DONE));
         }
         Optional<Backup> backup = Optional.ofNullable(backups.get(request.backup()));
         backup.ifPresent(known -> known.lastRequestMillis = scheduler.nowMillis());
@@ -92,6 +90,21 @@ public final class BackupRequestHandler {
         return session.filter(known -> known.isOpen() && known.startedBy() == request.startedBy())
                 .map(open -> open.handle(request))
                 .orElseGet(() -> respond(Status.START_AGAIN));
+    }
+
+    /**
+     * Running writes may have begun under the previous rules (rule install-history-rule-everywhere). A former leader
+     * knows nothing of a new rule, and can store a write on any replica that lacks our promise. A later leader might
+     * adopt that write, which has no history (rule new-history-needs-all-replicas).
+     */
+    private static Future<Void> install(HistoryRules rules, Leader leader) {
+        return leader.cache()
+                .updateMetadata(rules::installIn)
+                .compose(chosen -> leader.cache().awaitRunningTasks())
+                .compose(finished -> {
+                    Proposer proposer = leader.leadership().proposer();
+                    return rules.hasNewRule() ? proposer.awaitPromises(proposer.replicas()) : Future.succeededFuture();
+                });
     }
 
     private Status start(BackupRequest request, Leader leader) {

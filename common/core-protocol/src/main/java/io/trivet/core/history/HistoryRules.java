@@ -56,6 +56,11 @@ public record HistoryRules(long version, List<HistoryRule> all) {
         return all.stream().filter(rule -> rule.prefix().overlaps(prefix)).findFirst();
     }
 
+    /** Whether some partitions may not record the changes of a prefix yet. */
+    public boolean hasNewRule() {
+        return all.stream().anyMatch(rule -> rule.enforcedAgeMillis() == 0);
+    }
+
     public List<HistoryRule> without(Bytes prefix) {
         return all.stream().filter(rule -> !rule.prefix().equals(prefix)).toList();
     }

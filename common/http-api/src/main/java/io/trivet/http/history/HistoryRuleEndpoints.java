@@ -117,7 +117,8 @@ public record HistoryRuleEndpoints(Backend backend, Scheduler scheduler) {
                 String reason = cause == HistoryDeadline.EXCEEDED ? "The request ran out of time." : cause.getMessage();
                 return Future.failedFuture(new ProblemException(
                         ProblemType.OUTCOME_UNKNOWN,
-                        reason + " Only some keys may follow your change. Repeat the request."));
+                        reason + " Only some keys may follow your change. Repeat the request."
+                                + " If a rule is new, first check that all workers are up."));
             });
         });
     }

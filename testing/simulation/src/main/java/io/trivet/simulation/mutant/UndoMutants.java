@@ -32,6 +32,10 @@ final class UndoMutants {
                     Scenario.WRITE_DURING_RULE_CHANGE,
                     in("BackupRequestHandler").remove(".compose(chosen -> leader.cache().awaitRunningTasks())")),
             Mutant.of(
+                    "new-history-needs-all-replicas: a quorum is enough for a new rule",
+                    Scenario.WRITE_OF_FORMER_LEADER,
+                    in("BackupRequestHandler").replace("rules.hasNewRule()", "false")),
+            Mutant.of(
                     "accept-only-newer-history-rules: older rules replace newer rules",
                     Scenario.LATE_HISTORY_RULES,
                     in("HistoryRules").replace("version > decode(", "version != decode(")),

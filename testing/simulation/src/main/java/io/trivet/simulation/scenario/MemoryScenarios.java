@@ -65,10 +65,7 @@ final class MemoryScenarios {
         cluster.leadAndPut(A, "other", "v");
         Limit cached = cluster.worker(A).limit(LimitName.CACHED_VALUES);
         cached.add(3 * cached.max());
-        Future<OperationResponse> abort =
-                cluster.worker(A).execute(0, "anchor", TransactionStep.Decide.abort(RowStamp.NONE));
-        cluster.run(2 * cluster.settings().times().quorumTimeoutMillis());
-        return expectEnded(abort);
+        return abortAtAnchor(cluster);
     }
 
     /** History rules have made the metadata so large that an ordinary key of that size would need memory to load. */
@@ -85,13 +82,13 @@ final class MemoryScenarios {
         Limit loading = cluster.worker(A).limit(LimitName.LOADING_VALUES);
         loading.add(loading.max() + 1);
         cluster.lead(A);
+        return abortAtAnchor(cluster);
+    }
+
+    private static Optional<String> abortAtAnchor(ScriptedCluster cluster) {
         Future<OperationResponse> abort =
                 cluster.worker(A).execute(0, "anchor", TransactionStep.Decide.abort(RowStamp.NONE));
         cluster.run(2 * cluster.settings().times().quorumTimeoutMillis());
-        return expectEnded(abort);
-    }
-
-    private static Optional<String> expectEnded(Future<OperationResponse> abort) {
         return abort.succeeded() && abort.result().outcome() instanceof StepReply.Ended
                 ? Optional.empty()
                 : Optional.of("the anchor has not answered the abort: " + abort.result());

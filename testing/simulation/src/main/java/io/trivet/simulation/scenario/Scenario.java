@@ -111,6 +111,7 @@ public enum Scenario {
     WRITE_DURING_SMALL_SNAPSHOT(() -> new FolderScenarios().writeDuringSmallSnapshot()),
     DELAYED_ACQUISITION(LockScenarios::delayedAcquisition),
     WRITE_DURING_RULE_CHANGE(() -> new UndoScenarios().writeDuringInstallation()),
+    WRITE_OF_FORMER_LEADER(() -> new UndoScenarios().writeOfFormerLeader()),
     LATE_HISTORY_RULES(() -> new UndoScenarios().lateRules()),
     INTENT_BEFORE_HISTORY_RULE(() -> new UndoScenarios().intentBeforeRule()),
     AGING_TOMBSTONE(() -> new UndoScenarios().agingTombstone()),

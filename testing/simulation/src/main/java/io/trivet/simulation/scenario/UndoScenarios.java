@@ -1,6 +1,8 @@
 package io.trivet.simulation.scenario;
 
 import static io.trivet.simulation.scenario.ScriptedCluster.A;
+import static io.trivet.simulation.scenario.ScriptedCluster.B;
+import static io.trivet.simulation.scenario.ScriptedCluster.C;
 
 import io.trivet.core.backup.BackupRequest;
 import io.trivet.core.backup.BackupRequestHandler;
@@ -43,17 +45,45 @@ final class UndoScenarios {
                 && !accept.entries().get(0).key().isEmpty());
         Future<OperationResponse> write = cluster.worker(A).put(KEY, "2");
         cluster.run(5);
-        Future<BackupResponse> installed = install(1, RULE);
-        boolean early = installed.succeeded() && installed.result().isServed();
+        boolean early = isDone(install(A, 1, RULE));
         cluster.release();
         return Optional.of("a write without a history was confirmed after the rule")
                 .filter(text -> early && ScriptedWorker.isDone(write));
     }
 
+    /**
+     * A is cut off, and stores a write after B has installed a new rule. C then finds that write, and adopts it
+     * (rule new-history-needs-all-replicas).
+     */
+    Optional<String> writeOfFormerLeader() {
+        cluster.drop(ScriptedCluster.isolate(A));
+        cluster.lead(B);
+        HistoryRule newRule = new HistoryRule(RULE.prefix(), RULE.versions(), AGE_MILLIS, 0, 0);
+        if (!isDone(install(B, 1, RULE))) {
+            return Optional.of("a rule that is not new needs all replicas");
+        }
+        boolean enforced = isDone(install(B, 2, newRule));
+        cluster.worker(A).put(KEY, "2");
+        cluster.run(20);
+        cluster.drop(ScriptedCluster.isolate(B));
+        cluster.lead(C);
+        Future<OperationResponse> read = cluster.worker(C).get(KEY);
+        cluster.run(50);
+        if (!ScriptedWorker.valueOf(read).equals(Optional.of("2"))) {
+            return Optional.of("the scenario does not adopt the write");
+        } else if (enforced) {
+            return Optional.of("a write without a history began after the rule");
+        }
+        cluster.drop(message -> false);
+        return isDone(install(C, 2, newRule))
+                ? cluster.violation()
+                : Optional.of("the rule is not installed, although all replicas are back");
+    }
+
     /** The message of an earlier change arrives last (rule accept-only-newer-history-rules). */
     Optional<String> lateRules() {
-        install(2, RULE);
-        install(1);
+        install(A, 2, RULE);
+        install(A, 1);
         run(put("2", ""));
         return expect("[=1, =2]");
     }
@@ -62,7 +92,7 @@ final class UndoScenarios {
     Optional<String> intentBeforeRule() {
         OperationOutcome claimed = run(new TransactionStep.WriteIntent(
                 1, 10_000, Optional.empty(), Optional.of(put("2", "")), TransactionStep.Query.NOTHING));
-        install(1, RULE);
+        install(A, 1, RULE);
         run(new TransactionStep.Decide(
                 ((StepReply.Observed) claimed).intent(), Optional.of(Decision.COMMITTED), List.of()));
         return expect("[=1, =2]");
@@ -73,7 +103,7 @@ final class UndoScenarios {
      * history-prevents-purge).
      */
     Optional<String> agingTombstone() {
-        install(1, RULE);
+        install(A, 1, RULE);
         run(put("2", ""));
         cluster.run(AGE_MILLIS * 3 / 4);
         run(new Action.Delete());
@@ -86,7 +116,7 @@ final class UndoScenarios {
 
     /** None of these reverts may change the key (rule revert-only-planned-state). Fencing numbers count the writes. */
     Optional<String> forbiddenReverts() {
-        install(1, RULE);
+        install(A, 1, RULE);
         run(new Action.Put(Bytes.utf8("2"), "", 1_000));
         run(put("3", ""));
         cluster.run(1_000);
@@ -105,7 +135,7 @@ final class UndoScenarios {
      * (rule version-times-never-fall).
      */
     Optional<String> writeAfterFasterClock() {
-        install(1, RULE);
+        install(A, 1, RULE);
         StepReply.Observed claimed = (StepReply.Observed) run(new TransactionStep.WriteIntent(
                 1, 10_000, Optional.empty(), Optional.of(put("2", "")), TransactionStep.Query.NOTHING));
         CommitInfo info = new CommitInfo(claimed.proposedTime() + 1_000, 1);
@@ -116,9 +146,9 @@ final class UndoScenarios {
         return time < info.time() ? Optional.of("the history goes back in time") : expect("[=1, =2, =3]");
     }
 
-    private Future<BackupResponse> install(long version, HistoryRule... rules) {
+    private Future<BackupResponse> install(int leader, long version, HistoryRule... rules) {
         BackupRequest.Step step = new BackupRequest.Step.InstallHistoryRules(new HistoryRules(version, List.of(rules)));
-        ScriptedWorker worker = cluster.worker(A);
+        ScriptedWorker worker = cluster.worker(leader);
         Future<BackupResponse> response = new BackupRequestHandler(
                         worker.leader().leadership().env().scheduler(),
                         LimitRegistry.unread(),
@@ -127,6 +157,10 @@ final class UndoScenarios {
                 .handle(new BackupRequest(0, new UUID(0, 0), 0, 0, 0, step));
         cluster.run(20);
         return response;
+    }
+
+    private static boolean isDone(Future<BackupResponse> installation) {
+        return installation.succeeded() && installation.result().status() == BackupResponse.Status.DONE;
     }
 
     private Optional<String> expect(String expected) {

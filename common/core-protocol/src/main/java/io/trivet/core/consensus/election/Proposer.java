@@ -76,6 +76,17 @@ public final class Proposer {
         });
     }
 
+    /** Succeeds once each of these replicas has promised the ballot. An election waits only for a quorum. */
+    public Future<Void> awaitPromises(WorkerSet workers) {
+        WorkerSet missing = workers.minus(promised);
+        if (missing.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        return newRequest(missing, prepareRequest())
+                .sendUntil((worker, promise) -> promised.containsAll(missing))
+                .mapEmpty();
+    }
+
     /** Resends the request until the replica answers it. Fails on a timeout, or when this proposer ends. */
     public <R> Future<R> ask(int worker, ReplicaRequest<R> request) {
         return newRequest(WorkerSet.of(worker), request).sendUntilAnswered();
@@ -220,10 +231,6 @@ public final class Proposer {
 
     public Witness witness() {
         return witness;
-    }
-
-    public WorkerSet promised() {
-        return promised;
     }
 
     public WorkerSet replicas() {

@@ -68,13 +68,7 @@ final class JoiningReplicaSync {
 
     /** A joining replica wipes its old rows with its first promise in this epoch. */
     private Future<Void> prepareJoiningReplicas(Proposer proposer) {
-        WorkerSet missing = proposer.config().joiningReplicas().minus(proposer.promised());
-        if (missing.isEmpty()) {
-            return Future.succeededFuture();
-        }
-        return proposer.newRequest(missing, proposer.prepareRequest())
-                .sendUntil((worker, promise) -> proposer.promised().containsAll(missing))
-                .mapEmpty();
+        return proposer.awaitPromises(proposer.config().joiningReplicas());
     }
 
     /**
