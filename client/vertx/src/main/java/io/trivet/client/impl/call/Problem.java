@@ -94,6 +94,10 @@ public record Problem(int status, String type, String detail, JsonObject fields)
         return type.equals("not-at-home") || type.equals("needs-home");
     }
 
+    public boolean isLeaseLost() {
+        return type.equals("no-such-lease");
+    }
+
     private boolean isConditionFailure() {
         return type.equals("precondition-failed");
     }

@@ -252,7 +252,7 @@ final class RetryingCall<T> {
         // The holder of a lost lease must learn that at once.
         return request.certainty.isWrite()
                 && !problem.isLeaderDecision()
-                && !problem.type().equals("no-such-lease")
+                && !problem.isLeaseLost()
                 && open.stream().anyMatch(attempt -> attempt.exchange.wasSent());
     }
 

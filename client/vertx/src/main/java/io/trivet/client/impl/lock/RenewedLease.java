@@ -84,7 +84,7 @@ sealed class RenewedLease implements Lease permits OwnedKeys.KeyLease {
             // A delayed copy of the first request can acquire the lock again, after others have held it.
             if (renewed.succeeded() && renewed.result().fencingNumber() == fencingNumber()) {
                 extend(request.sentAt);
-            } else if (renewed.succeeded() || request.failure.type().equals("no-such-lease")) {
+            } else if (renewed.succeeded() || request.failure.isLeaseLost()) {
                 lose("it has expired, or somebody else has released it.");
             } else {
                 onRenewalFailed(request.failure);
