@@ -64,8 +64,4 @@ record CheckResult(String name, Status status, String summary, List<Finding> fin
         String listed = items.stream().limit(MAX_LISTED).collect(Collectors.joining(", "));
         return items.size() > MAX_LISTED ? listed + " and " + (items.size() - MAX_LISTED) + " more" : listed;
     }
-
-    static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
-    }
 }

@@ -1,8 +1,8 @@
 package io.trivet.doctor;
 
+import static io.trivet.api.impl.Plurals.count;
 import static io.trivet.doctor.CheckResult.Status.PROBLEM;
 import static io.trivet.doctor.CheckResult.Status.WARNING;
-import static io.trivet.doctor.CheckResult.count;
 import static io.trivet.doctor.CheckResult.list;
 
 import io.trivet.doctor.CheckResult.Finding;

@@ -5,6 +5,7 @@ import io.trivet.api.ListOptions;
 import io.trivet.api.NotDoneException;
 import io.trivet.api.TrivetException;
 import io.trivet.api.WriteOptions;
+import io.trivet.api.impl.Plurals;
 import io.trivet.backup.LockKeys;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.CliFailure;
@@ -76,7 +77,7 @@ public class ExportCommand extends ClientCommand {
         });
         if (listed > entries.size()) {
             long count = listed - entries.size();
-            streams.tell(describeLeftOut(PrintableText.plural(count, "key") + " with a TTL or a lease"));
+            streams.tell(describeLeftOut(Plurals.count(count, "key") + " with a TTL or a lease"));
         }
         return entries;
     }

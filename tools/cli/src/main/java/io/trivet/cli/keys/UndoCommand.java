@@ -6,6 +6,7 @@ import io.trivet.api.ListOptions;
 import io.trivet.api.NotDoneException;
 import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.UndoPlan;
+import io.trivet.api.impl.Plurals;
 import io.trivet.cli.terminal.AlignedTable;
 import io.trivet.cli.terminal.CliFailure;
 import io.trivet.cli.terminal.DurationArgument;
@@ -144,7 +145,7 @@ public final class UndoCommand extends KeyCommands.OnKey {
         }
         try {
             List<String> left = client.undo(
-                            plan, done -> streams.tell(done + " of " + PrintableText.plural(count, "key") + " ..."))
+                            plan, done -> streams.tell(done + " of " + Plurals.count(count, "key") + " ..."))
                     .await();
             streams.tell("Changed keys: " + (count - left.size()) + ".");
             return left;

@@ -2,11 +2,11 @@ package io.trivet.cli.keys;
 
 import io.trivet.api.KeyPage;
 import io.trivet.api.ListOptions;
+import io.trivet.api.impl.Plurals;
 import io.trivet.api.impl.SizeText;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.AlignedTable;
 import io.trivet.cli.terminal.MoveProgressBar;
-import io.trivet.cli.terminal.PrintableText;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ public final class UsageCommand extends ClientCommand {
                 long updates = total.keys / keysPerUpdate;
                 keysOf(page).forEach(this::add);
                 if (total.keys / keysPerUpdate > updates) {
-                    progress.show("Counted " + PrintableText.plural(total.keys, "key") + " with "
+                    progress.show("Counted " + Plurals.count(total.keys, "key") + " with "
                             + SizeText.format(total.bytes) + ".");
                 }
                 list.setAfter(page.next().orElse(null));

@@ -3,6 +3,7 @@ package io.trivet.cli.terminal;
 import io.trivet.api.KeyValue;
 import io.trivet.api.KeyVersions;
 import io.trivet.api.WriteResult;
+import io.trivet.api.impl.Plurals;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +61,7 @@ public final class EntryFormat {
     }
 
     public static String text(byte[] value) {
-        return asText(value).orElse("(" + PrintableText.plural(value.length, "byte") + " of binary data)");
+        return asText(value).orElse("(" + Plurals.count(value.length, "byte") + " of binary data)");
     }
 
     private static Optional<String> asText(byte[] value) {

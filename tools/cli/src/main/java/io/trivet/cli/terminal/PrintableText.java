@@ -28,11 +28,6 @@ public final class PrintableText {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
-    /** Returns a text such as "1 key" or "2 keys". */
-    public static String plural(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
-    }
-
     /** Covers Unicode's line separators and its controls for the direction of text. */
     private static boolean changesLayout(char c) {
         return c >= 0x2028 && c <= 0x202e || c >= 0x2066 && c <= 0x2069;
