@@ -123,7 +123,10 @@ public final class BlockingTransaction {
     }
 
     /**
-     * Runs the transaction, with the three outcomes of a single write. Each call runs the transaction again.
+     * Runs the transaction, with the three outcomes of a single write.
+     *
+     * <p>After an {@code OutcomeUnknownException}, you can call {@code commit} again. That applies the transaction at
+     * most once. After any other outcome, a further call runs the transaction again.
      *
      * @throws ConditionFailedException if a condition does not hold
      */

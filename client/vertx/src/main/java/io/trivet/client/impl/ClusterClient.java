@@ -238,9 +238,12 @@ public final class ClusterClient implements TrivetClient {
 
     /** Commits a transaction from any view of this client, so that the blocking client can cancel a single commit. */
     public Future<TransactionResult> commit(Transaction transaction, WriteOptions options) {
-        TransactionCall commit = ((TransactionBuilder) transaction).toCall(options);
-        return call("transaction", commit.request(), options.getTimeout())
-                .recover(failure -> Future.failedFuture(commit.explain(failure)));
+        TransactionBuilder builder = (TransactionBuilder) transaction;
+        TransactionCall commit = builder.toCall(options);
+        return call("transaction", commit.request(), options.getTimeout()).recover(failure -> {
+            builder.onCommitFailed(failure);
+            return Future.failedFuture(commit.explain(failure));
+        });
     }
 
     @Override

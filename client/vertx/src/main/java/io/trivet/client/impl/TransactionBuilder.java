@@ -1,5 +1,6 @@
 package io.trivet.client.impl;
 
+import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.TransactionResult;
 import io.trivet.api.WriteOptions;
 import io.trivet.client.Lease;
@@ -20,6 +21,9 @@ final class TransactionBuilder implements Transaction {
     private final ClusterClient client;
     private final List<JsonObject> conditions = new ArrayList<>();
     private final List<JsonObject> operations = new ArrayList<>();
+
+    /** The idempotency key of the last commit if its outcome is unknown, or else null. An event loop sets it. */
+    private volatile UUID keyInDoubt;
 
     TransactionBuilder(ClusterClient client) {
         this.client = client;
@@ -124,6 +128,14 @@ final class TransactionBuilder implements Transaction {
     TransactionCall toCall(WriteOptions options) {
         OptionsCheck.requireApplicable("commit", options);
         requireAvailable(options);
-        return new TransactionCall(List.copyOf(conditions), List.copyOf(operations), options.getIdempotencyKey());
+        UUID key = options.getIdempotencyKey() != null ? options.getIdempotencyKey() : keyInDoubt;
+        keyInDoubt = null;
+        return new TransactionCall(List.copyOf(conditions), List.copyOf(operations), key);
+    }
+
+    void onCommitFailed(Throwable failure) {
+        if (failure instanceof OutcomeUnknownException unknown) {
+            keyInDoubt = unknown.idempotencyKey().orElse(null);
+        }
     }
 }
