@@ -56,20 +56,20 @@
   <properties>
     <vertx.version>5.2.3</vertx.version>
     <!-- These two are not available in the version above: the base of jetcd (benchmark only), and "vertx run". -->
-    <vertx-grpc.version>5.1.2</vertx-grpc.version>
-    <vertx-legacy-cli.version>5.0.10</vertx-legacy-cli.version>
+    <vertx-grpc.version>5.2.4</vertx-grpc.version>
+    <vertx-legacy-cli.version>5.2.5</vertx-legacy-cli.version>
     <!-- These three override the versions that Vert.x brings, so that security fixes need not wait for Vert.x. -->
     <netty.version>4.2.22.Final</netty.version>
     <jackson.version>2.23.1</jackson.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <!-- This version uses Jackson 2, like Vert.x. Version 8.0 needs Jackson 3. -->
-    <fabric8.version>7.9.0</fabric8.version>
+    <fabric8.version>7.9.1</fabric8.version>
     <operator-sdk.version>5.5.0</operator-sdk.version>
     <jetcd.version>0.8.7</jetcd.version>
     <ycsb.version>0.17.0</ycsb.version>
-    <openapi-generator.version>7.27.0</openapi-generator.version>
-    <keycloak.version>26.4.0</keycloak.version>
-    <playwright.version>1.64.0</playwright.version>
+    <openapi-generator.version>7.29.0</openapi-generator.version>
+    <keycloak.version>26.8.4</keycloak.version>
+    <playwright.version>1.66.1</playwright.version>
     <logback.version>1.6.10</logback.version>
     <micrometer.version>1.18.1</micrometer.version>
     <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
@@ -94,18 +94,17 @@
     <spring-boot3.version>3.5.16</spring-boot3.version>
     <spring-boot4.version>4.2.1</spring-boot4.version>
     <spring6.version>6.2.19</spring6.version>
-    <snakeyaml.version>2.4</snakeyaml.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <jackson3.version>3.3.1</jackson3.version>
     <uplot.version>1.6.30</uplot.version>
     <xz.version>1.13</xz.version>
     <!-- The newest release that exists for all four platforms. The profiles below select other major versions. -->
     <postgres.version>17.11.0</postgres.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
-    <!-- 12.x is the last line of Checkstyle that runs on Java 17. -->
-    <checkstyle.version>12.3.1</checkstyle.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
 
     <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
-    <flatten-maven-plugin.version>1.10.1</flatten-maven-plugin.version>
+    <flatten-maven-plugin.version>1.10.2</flatten-maven-plugin.version>
     <jacoco.version>0.8.16</jacoco.version>
     <jdeb.version>1.15</jdeb.version>
     <maven-antrun-plugin.version>3.2.0</maven-antrun-plugin.version>
@@ -150,7 +149,7 @@
     <release.skipLibrary>true</release.skipLibrary>
     <archive.phase>none</archive.phase>
 
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed timestamp makes the archives reproducible. -->
     <project.build.outputTimestamp>2027-01-04T00:00:00Z</project.build.outputTimestamp>
@@ -501,10 +500,10 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
               </rules>
             </configuration>
