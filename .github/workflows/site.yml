@@ -20,6 +20,9 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - id: pages
         uses: actions/configure-pages@v5
       - run: npm ci --prefix docs --ignore-scripts && npm run --prefix docs build

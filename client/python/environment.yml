@@ -15,4 +15,4 @@ dependencies:
   - ruff=0.16
   - pyright=1.1
   # Pyright and the tests of the TypeScript client run on Node.
-  - nodejs=20
+  - nodejs=26

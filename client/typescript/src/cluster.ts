@@ -99,15 +99,12 @@ export class Cluster {
     }
   }
 
-  #limit<T>(result: T | Promise<T>, call: Call<unknown>, deadline: number): Promise<T> {
-    let fail = () => {};
-    const late = new Promise<never>((_, reject) => (fail = () => reject(new Error("No token has arrived in time."))));
-    const timer = setTimeout(fail, Math.max(1, deadline - performance.now()));
+  async #limit<T>(result: T | Promise<T>, call: Call<unknown>, deadline: number): Promise<T> {
+    const late = Promise.withResolvers<never>();
+    const fail = () => late.reject(new Error("No token has arrived in time."));
+    using _timer = setTimeout(fail, Math.max(1, deadline - performance.now()));
     const stopListening = onAbort(this.#signalsOf(call), fail);
-    return Promise.race([result, late]).finally(() => {
-      clearTimeout(timer);
-      stopListening();
-    });
+    return await Promise.race([result, late.promise]).finally(stopListening);
   }
 
   #prepare(call: Call<unknown>, common: Record<string, string>, count: number, callDeadline: number): Attempt {

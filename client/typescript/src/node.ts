@@ -155,7 +155,7 @@ export function abortWith(signals: AbortSignal[]): AbortController {
   return controller;
 }
 
-/** Returns a function that removes the listener. `AbortSignal.any` would leak memory on Node 20. */
+/** Returns a function that removes the listener. */
 export function onAbort(signals: AbortSignal[], listener: () => void): () => void {
   for (const signal of signals) {
     setMaxListeners(Infinity, signal);
