@@ -62,7 +62,7 @@
     <netty.version>4.2.22.Final</netty.version>
     <jackson.version>2.23.1</jackson.version>
     <hazelcast.version>5.7.0</hazelcast.version>
-    <!-- This version uses Jackson 2, like Vert.x. Version 8.0 needs Jackson 3. -->
+    <!-- The Operator SDK does not support version 8 yet. -->
     <fabric8.version>7.9.1</fabric8.version>
     <operator-sdk.version>5.5.0</operator-sdk.version>
     <jetcd.version>0.8.7</jetcd.version>
@@ -157,6 +157,18 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-core</artifactId>
+        <version>${vertx.version}</version>
+        <exclusions>
+          <!-- Vert.x brings both Jackson 2 and 3, but uses 3 only if 2 is missing. -->
+          <exclusion>
+            <groupId>tools.jackson.core</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-grpc</artifactId>

@@ -77,8 +77,6 @@
                     <include>io.opentelemetry:*:*:*:provided</include>
                     <include>org.jspecify</include>
                     <include>com.fasterxml.jackson.core</include>
-                    <!-- From JDK 21 on, vertx-core also brings Jackson 3. -->
-                    <include>tools.jackson.core</include>
                     <include>*:*:*:*:test</include>
                   </includes>
                 </bannedDependencies>

@@ -129,7 +129,6 @@
                   <include>io.vertx:vertx-core-logging</include>
                   <include>io.netty</include>
                   <include>com.fasterxml.jackson.core:jackson-core</include>
-                  <include>tools.jackson.core:jackson-core</include>
                 </includes>
                 <excludes>
                   <exclude>io.netty:*epoll*</exclude>

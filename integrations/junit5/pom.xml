@@ -68,8 +68,7 @@
             </goals>
             <configuration>
               <includeScope>compile</includeScope>
-              <!-- From JDK 21 on, Vert.x also brings Jackson 3. Its files would replace those of Jackson 2. -->
-              <excludeGroupIds>io.zonky,org.junit,org.opentest4j,org.apiguardian,tools.jackson</excludeGroupIds>
+              <excludeGroupIds>io.zonky,org.junit,org.opentest4j,org.apiguardian</excludeGroupIds>
               <outputDirectory>${project.build.outputDirectory}/io/trivet/junit5/server</outputDirectory>
               <!-- A new version of a library replaces the old file. -->
               <stripVersion>true</stripVersion>
