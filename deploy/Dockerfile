@@ -1,21 +1,20 @@
 # The image for nodes and the operator. deploy/container/run lists its commands. Build it from the repository root:
 #   docker build -t trivet -f deploy/Dockerfile .
 
-FROM maven:3.9.16-eclipse-temurin-25-noble AS poms
+FROM maven:3.10.3-eclipse-temurin-25-noble AS poms
 WORKDIR /build
 COPY . ./
-RUN find . -type f ! -name pom.xml -delete && find . -type d -empty -delete
+RUN find . -type f ! -name pom.xml ! -name mvnw ! -path './.mvn/*' -delete && find . -type d -empty -delete
 
-FROM maven:3.9.16-eclipse-temurin-25-noble AS archive
+FROM maven:3.10.3-eclipse-temurin-25-noble AS archive
 WORKDIR /build
-ENV MAVEN_OPTS=-XX:TieredStopAtLevel=1
-# Builds the archive of a release, and the operator's jars.
+# Builds the archive of a release, and the operator's jars. The wrapper selects the same Maven as in every other build.
 ENV OPTIONS="-B -q -pl deploy/distribution,tools/operator -am -Dmaven.test.skip -Darchive.phase=package -Drelease.directory=/"
 # A build without sources downloads all dependencies into a layer that stays cached until a pom changes.
 COPY --from=poms /build/ ./
-RUN mvn $OPTIONS package -Dassembly.skipAssembly && find . -name target -prune -exec rm -r {} +
+RUN ./mvnw $OPTIONS package -Dassembly.skipAssembly && find . -name target -prune -exec rm -r {} +
 COPY . ./
-RUN mvn $OPTIONS package
+RUN ./mvnw $OPTIONS package
 
 # To use a finished archive, replace the stage above: --build-context archive=target/release
 FROM eclipse-temurin:25.0.5_8-jre-noble AS build

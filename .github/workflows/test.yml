@@ -28,8 +28,7 @@ jobs:
           - simulation
           - mutants
           - large-specs
-          - second-jdk
-          - postgres-14
+          - postgres-14 postgres-18
     runs-on: ubuntu-24.04
     timeout-minutes: 75
     steps:
@@ -39,11 +38,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last version is the default.
-          java-version: |
-            25
-            17
+          java-version: 25
           cache: maven
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       # .ci/run installs Debian packages only as root. It gets its other programs with micromamba.
       - if: matrix.steps == 'other-slow'
         run: sudo apt-get update && sudo apt-get install -y prometheus pgbouncer nginx
@@ -56,7 +55,7 @@ jobs:
       - if: matrix.steps == 'full-disks' || contains(matrix.steps, 'faults')
         run: sudo --preserve-env=JAVA_HOME env "PATH=$PATH" .ci/run ${{ matrix.steps }}
       - if: matrix.steps != 'full-disks' && !contains(matrix.steps, 'faults')
-        run: SECOND_JDK=$JAVA_HOME_25_X64 BROWSER=$(command -v google-chrome) .ci/run ${{ matrix.steps }}
+        run: BROWSER=$(command -v google-chrome) .ci/run ${{ matrix.steps }}
 
   # The step "containers" needs private engines. This job uses the runner's Docker instead.
   compose:
@@ -78,7 +77,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
@@ -100,7 +99,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - run: sudo apt-get update && sudo apt-get install -y debian-archive-keyring debootstrap lintian systemd-container
       - uses: mamba-org/setup-micromamba@v2
         with:

@@ -17,13 +17,13 @@ find_java() {
   java=java
   [ -z "${JAVA_HOME:-}" ] || java=$JAVA_HOME/bin/java
   if ! version=$("$java" -version 2>&1); then
-    echo "Cannot run Java (tried: $java). Install JDK 17 or newer, or point JAVA_HOME to it." >&2
+    echo "Cannot run Java (tried: $java). Install JDK 25 or newer, or point JAVA_HOME to it." >&2
     exit 2
   fi
-  # Matches both 'version "17.0.15"' and the old form 'version "1.8.0"'.
+  # Matches both 'version "25.0.3"' and the old form 'version "1.8.0"'.
   major=$(printf '%s\n' "$version" | sed -n 's/.* version "\(1\.\)\{0,1\}\([0-9]*\).*/\2/p' | head -n 1)
-  if [ "${major:-0}" -lt 17 ]; then
-    echo "Trivet needs Java 17 or newer, but the version of $java is ${major:-unknown}." \
+  if [ "${major:-0}" -lt 25 ]; then
+    echo "Trivet needs Java 25 or newer, but the version of $java is ${major:-unknown}." \
       "Install a newer JDK, or point JAVA_HOME to it." >&2
     exit 2
   fi
@@ -96,9 +96,8 @@ quietly() {
 }
 
 maven() {
-  # The first two options build two modules at a time, and download the poms in parallel.
   # shellcheck disable=SC2086
-  cd "$root" && exec ./mvnw -T2 -Daether.dependencyCollector.impl=bf -B -q -pl "$1" -am package -Dtests.skipQuick $2
+  cd "$root" && exec ./mvnw -T2 -B -q -pl "$1" -am package -Dtests.skipQuick $2
 }
 
 # Escapes a text for use in a regular expression.
@@ -119,7 +118,7 @@ build() {
     echo "Cannot rebuild the changed sources while a program runs from $jar. Stop it first." >&2
     exit 2
   elif ! "$java" --list-modules | grep -q '^jdk.compiler'; then
-    echo "Cannot build Trivet: $java has no compiler. Install JDK 17 or newer, or point JAVA_HOME to it." >&2
+    echo "Cannot build Trivet: $java has no compiler. Install JDK 25 or newer, or point JAVA_HOME to it." >&2
     exit 2
   else
     # Take the timestamp before the build, so that edits during the build trigger another one.

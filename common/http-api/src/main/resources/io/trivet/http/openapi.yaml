@@ -1297,7 +1297,7 @@ paths:
               example:
                 name: w1
                 version: 2.0.0-SNAPSHOT
-                java: 17.0.13+11
+                java: 25.0.3+9-LTS
                 settings: { NAME: w1, POSTGRES_PASSWORD: (hidden) }
                 metrics: trivet_leaderships 32.0
                 threads: '"main" prio=5 Id=1 WAITING'
