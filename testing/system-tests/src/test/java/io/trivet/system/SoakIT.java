@@ -3,12 +3,16 @@ package io.trivet.system;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.trivet.api.ViewOptions;
 import io.trivet.client.KeyView;
 import io.trivet.fixture.SelfCheckFailures;
 import io.trivet.fixture.Waits;
 import io.trivet.system.check.DatabaseChecker;
 import io.trivet.system.cluster.ClientEventLoop;
 import io.trivet.system.cluster.LocalTestCluster;
+import io.trivet.system.rest.ClusterRestCheck;
+import io.trivet.system.rest.LoadedCluster;
+import io.trivet.system.rest.SoakBursts;
 import io.trivet.system.sites.SiteUnderTest;
 import io.trivet.system.sites.SiteWriter;
 import io.trivet.system.soak.HistoryLoad;
@@ -31,6 +35,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -40,9 +45,10 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Uses all features of three nodes for hours, under random faults and with a linked site of one node. After each round,
- * it checks that nothing is lost, deletes the round's keys, and samples what the nodes use. In the end, no check may
- * have failed, and no sample may keep growing.
+ * Uses all features of three nodes for hours, under random faults, with bursts of the costliest requests, and with a
+ * linked site of one node. After each round, it checks that nothing is lost and that both sites come to rest, deletes
+ * the round's keys, and samples what the nodes use. In the end, no check may have failed, and no sample may keep
+ * growing.
  */
 @EnabledIfSystemProperty(named = "soak", matches = "\\d+", disabledReason = "-Dsoak=120 runs it for 120 minutes")
 @SelfCheckFailures.CorruptsRows
@@ -57,6 +63,18 @@ class SoakIT {
     private static final Duration WRITE_PAUSE = Duration.ofMillis(400);
     private static final Duration DELETE_TIMEOUT = Duration.ofMinutes(3);
     private static final String HOME = "eu";
+    private static final List<String> PREFIXES = List.of(
+            "shared/",
+            "home/",
+            SiteRound.PREFIX,
+            HistoryLoad.PREFIX,
+            "bank/",
+            SoakBursts.PREFIX,
+            ClusterRestCheck.PREFIX);
+
+    /** A view ends if it exceeds its limits, and one burst can exceed the default ones. */
+    private static final ViewOptions VIEW_LIMITS =
+            new ViewOptions().setMaxKeys(1_000_000).setMaxBytes(512L << 20);
 
     private final ProgressLog progress = new ProgressLog();
     private final ClientEventLoop loop = new ClientEventLoop();
@@ -68,16 +86,21 @@ class SoakIT {
     /** A view of all keys of each site. It stays open through all rounds. */
     private final Map<SiteUnderTest, KeyView> views = new HashMap<>();
 
+    private final Map<SiteUnderTest, LoadedCluster> loadedClusters = new HashMap<>();
+
     private SiteUnderTest eu;
     private SiteUnderTest us;
     private SoakFaults faults;
+    private SoakBursts bursts;
 
     @TempDir
     private Path exchange;
 
     @AfterEach
     void stop() {
+        Optional.ofNullable(bursts).ifPresent(SoakBursts::close);
         sites().forEach(SiteUnderTest::close);
+        loadedClusters.values().forEach(LoadedCluster::close);
         loop.close();
     }
 
@@ -102,6 +125,7 @@ class SoakIT {
         startSites();
         faults = new SoakFaults(eu.cluster(), this::disconnectSites, failures, random);
         faults.spare("w1");
+        bursts = new SoakBursts(loadedClusters.get(eu), progress);
         Duration length = Duration.ofMinutes(Long.getLong("soak")).dividedBy(ROUNDS);
         Instant start = Instant.now();
         for (int round = 1; round <= ROUNDS; round++) {
@@ -110,6 +134,7 @@ class SoakIT {
                 faults.spare("w2");
             }
             runRound(round, start.plus(length.multipliedBy(round)));
+            sites().forEach(site -> failures.check("the site " + site.name() + " at rest", () -> awaitRest(site)));
             deleteKeys();
             for (SiteUnderTest site : sites()) {
                 failures.check("the sample of " + site.name(), () -> sample(site, use));
@@ -130,7 +155,8 @@ class SoakIT {
     }
 
     private void report(ResourceUse use) throws IOException {
-        String report = "Seed %d. %s%n%s%n%s%n".formatted(seed, Objects.toString(faults, ""), use, failures);
+        String report = "Seed %d. %s%n%s%n%s%n%s%n"
+                .formatted(seed, Objects.toString(faults, ""), Objects.toString(bursts, ""), use, failures);
         progress.log("%s", report);
         Files.writeString(LOGS.resolve("report.txt"), report);
     }
@@ -144,7 +170,8 @@ class SoakIT {
         eu.linkWith(us, HOME);
         for (SiteUnderTest site : sites()) {
             progress.log("%s runs in %s.", site.name(), site.cluster().location());
-            views.put(site, site.client().view("").await());
+            views.put(site, site.client().view("", VIEW_LIMITS).await());
+            loadedClusters.put(site, LoadedCluster.of(site));
         }
     }
 
@@ -154,10 +181,12 @@ class SoakIT {
             List<SiteWriter> writers = sites().stream()
                     .map(site -> new SiteWriter(site, WRITE_PAUSE))
                     .toList();
+            bursts.startRound(number);
             faults.runUntil(end, round);
             if (number == ROUNDS) {
                 faults.runMissingKinds(round);
             }
+            failures.check("the bursts", bursts::finishRound);
             round.stop();
             for (SiteWriter writer : writers) {
                 failures.check("the writes of shared keys", writer::stop);
@@ -197,18 +226,26 @@ class SoakIT {
         });
     }
 
+    private void awaitRest(SiteUnderTest site) {
+        new ClusterRestCheck(loadedClusters.get(site)).awaitWithViewAndLink();
+        progress.log("%s is at rest.", site.name());
+    }
+
     /** Every round starts without keys, so any lasting growth of the databases is waste. */
     private void deleteKeys() {
-        for (String prefix : List.of("shared/", "home/", SiteRound.PREFIX, HistoryLoad.PREFIX, "bank/")) {
-            eu.cluster()
-                    .retry(
-                            DELETE_TIMEOUT,
-                            () -> Waits.await(
-                                    "deleting " + prefix,
-                                    DELETE_TIMEOUT,
-                                    eu.client().deletePrefix(prefix)));
-        }
+        PREFIXES.forEach(prefix -> deletePrefix(eu, prefix));
+        deletePrefix(us, ClusterRestCheck.PREFIX);
         failures.check("the deletion of shared keys", () -> eu.catchUpBothWays(us));
+    }
+
+    private static void deletePrefix(SiteUnderTest site, String prefix) {
+        site.cluster()
+                .retry(
+                        DELETE_TIMEOUT,
+                        () -> Waits.await(
+                                "deleting " + prefix,
+                                DELETE_TIMEOUT,
+                                site.client().deletePrefix(prefix)));
     }
 
     private void sample(SiteUnderTest site, ResourceUse use) throws IOException {

@@ -119,11 +119,11 @@ public final class DatabaseChecker {
                 : Optional.of("Partition %d: expected equal rows on %s, found %s".formatted(number, voters, rows));
     }
 
-    /** Saves the rows of all workers as text. */
+    /** Saves the rows of all workers as text. It cuts off large rows, which together may not fit into the heap. */
     public void saveRows(Path file) throws IOException {
         List<String> lines = new ArrayList<>();
         queryAll(
-                "select to_json(r)::text from rows r",
+                "select left(to_json(r)::text, 16384) from rows r",
                 Tuple.tuple(),
                 (worker, row) -> lines.add(worker + " " + row.getString(0)));
         Files.write(file, lines);

@@ -6,15 +6,21 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.trivet.core.limit.LimitName;
 import io.trivet.fixture.TestRun;
+import io.trivet.local.cluster.TlsMode;
+import io.trivet.system.cluster.LocalCliDriver;
+import io.trivet.system.cluster.LocalTestCluster;
 import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.soak.ResourceUse;
 import io.trivet.system.support.ProgressLog;
+import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -35,16 +41,16 @@ class AfterLoadIT {
     private static final Path LOGS = Path.of("target", "after-load-logs");
 
     private final ProgressLog progress = new ProgressLog();
+    private LocalTestCluster processes;
     private LoadedCluster cluster;
-    private int runs;
 
     @AfterEach
     void stopCluster() throws IOException {
-        if (cluster != null) {
-            try (LoadedCluster stopped = cluster) {
-                stopped.processes()
-                        .saveDiagnostics(
-                                LOGS.resolve(Long.toString(stopped.ports().get(0))));
+        if (processes != null) {
+            try (LocalTestCluster stopped = processes) {
+                Optional.ofNullable(cluster).ifPresent(LoadedCluster::close);
+                stopped.saveDiagnostics(
+                        LOGS.resolve(Long.toString(stopped.nodes().get(0).port())));
             }
         }
     }
@@ -77,10 +83,20 @@ class AfterLoadIT {
         if (tests.isEmpty()) {
             return Stream.empty();
         }
-        cluster = new LoadedCluster(heapMebibytes);
-        cluster.start(settings);
+        startCluster(heapMebibytes, settings);
         run(ExtremeLoad.of("warm-up", AfterLoadIT::warmUp));
         return Stream.concat(tests.stream(), Stream.of(dynamicTest("leaks", this::checkLeaks)));
+    }
+
+    private void startCluster(int heapMebibytes, JsonObject settings) throws IOException {
+        List<String> program = new ArrayList<>(List.of("env", "LOCAL_JAVA_OPTS=-Xmx" + heapMebibytes + "m"));
+        program.addAll(LocalTestCluster.PROGRAM);
+        processes = new LocalTestCluster(0, 3, program, false, TlsMode.OFF);
+        Path users = processes.data().resolveSibling("users.json");
+        LocalCliDriver.addSettings(processes.data(), settings.copy().put("USERS_FILE", users.toString()));
+        LoadUser.addAllTo(users);
+        processes.start(TlsMode.OFF, "--consul");
+        cluster = new LoadedCluster(processes, new HttpClientOptions());
     }
 
     /** Cold nodes are too slow to reach their limits. */
@@ -119,18 +135,14 @@ class AfterLoadIT {
 
     /** Returns the number of failovers. */
     private long run(ExtremeLoad load) {
-        String prefix = load.name() + "-" + ++runs + "/";
-        String group = prefix + cluster.groups().get(runs % cluster.groups().size());
         long failoversBefore = cluster.total("failovers_total");
         Map<String, Long> refusalsBefore = refusals();
-        RudeClients rude = cluster.newRudeClients();
         progress.log("%s:", load.name());
-        try (LoadClients clients = cluster.newClients()) {
-            load.steps().accept(new LoadRun(prefix, group, clients, rude, cluster));
-            progress.log("  responses %s; %d requests without a reader", clients.statuses(), rude.sentRequests());
-            assertWellFormed(clients.statuses());
-        } finally {
-            rude.resetAll();
+        try (LoadRun run = cluster.newRun(load.name(), ClusterRestCheck.PATIENCE)) {
+            load.steps().accept(run);
+            progress.log("  %s", run.describeResponses());
+            // A load that the nodes reject as malformed would test nothing.
+            run.assertNoStatus(400, 401, 403, 500);
         }
         new ClusterRestCheck(cluster).await();
         long failovers = cluster.total("failovers_total") - failoversBefore;
@@ -138,11 +150,6 @@ class AfterLoadIT {
         refusals.entrySet().removeAll(refusalsBefore.entrySet());
         progress.log("  at rest; %d failovers; limits reached: %s", failovers, refusals.keySet());
         return failovers;
-    }
-
-    /** A load that the nodes reject as malformed would test nothing. */
-    private static void assertWellFormed(Map<Integer, Integer> statuses) {
-        assertTrue(Stream.of(400, 401, 403, 500).noneMatch(statuses::containsKey), "The responses were " + statuses);
     }
 
     private Map<String, Long> refusals() {

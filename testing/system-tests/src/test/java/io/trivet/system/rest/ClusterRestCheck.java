@@ -25,7 +25,10 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** Checks that a cluster serves every kind of request again, and has given back everything that a load has used. */
-final class ClusterRestCheck {
+public final class ClusterRestCheck {
+    /** The keys that this check leaves behind. */
+    public static final String PREFIX = "probe/";
+
     /** The time for each check. */
     static final Duration PATIENCE = Duration.ofSeconds(TestRun.LONG ? 10 : 40);
 
@@ -52,25 +55,47 @@ final class ClusterRestCheck {
             LimitName.RPC_ADDRESS_BYTES, 64 * KIB,
             LimitName.MEMORY, 64 * KIB);
 
+    /**
+     * A site of the soak keeps one view open, and the other site keeps pulling from it. The view, its client, the link
+     * and this check each need a connection or two.
+     */
+    private static final Map<LimitName, Integer> VIEW_AND_LINK = Map.of(
+            LimitName.HTTP_WATCHERS, 1,
+            LimitName.HTTP_CONNECTIONS, 8,
+            LimitName.CONNECTIONS_PER_ADDRESS, 8);
+
+    /** The client of that view keeps its other connections until they have been idle for at most this long. */
+    private static final Duration IDLE_TIME = Duration.ofSeconds(60);
+
     private static final int PROBING_CLIENTS = 16;
 
     private final LoadedCluster cluster;
 
-    ClusterRestCheck(LoadedCluster cluster) {
+    public ClusterRestCheck(LoadedCluster cluster) {
         this.cluster = cluster;
     }
 
     void await() {
+        await(LINGERING_POLLS, LOST_REQUEST_TIME);
+    }
+
+    public void awaitWithViewAndLink() {
+        Map<LimitName, Integer> allowed = new HashMap<>(LINGERING_POLLS);
+        allowed.putAll(VIEW_AND_LINK);
+        await(allowed, IDLE_TIME);
+    }
+
+    private void await(Map<LimitName, Integer> allowed, Duration releaseTime) {
         try (LoadClients clients = cluster.newClients()) {
-            awaitAll("partitions", cluster.groups(), clients, group -> probePartition(clients, "probe/" + group));
+            awaitAll("partitions", cluster.groups(), clients, group -> probePartition(clients, PREFIX + group));
             awaitAll("nodes", cluster.ports(), clients, port -> probeNode(clients, port));
             TimedWait.until("waiting for a backup", PATIENCE, () -> probeBackup(clients));
         }
-        cluster.ports().forEach(port -> awaitNothingInUse(port, LINGERING_POLLS, LOST_REQUEST_TIME.plus(PATIENCE)));
+        cluster.ports().forEach(port -> awaitNothingInUse(port, allowed, releaseTime.plus(PATIENCE)));
         awaitSteadyDatabases();
     }
 
-    /** Finds even the smallest leak in the limits that {@link #await} allows the polls to use. */
+    /** Finds even the smallest leak in the limits that {@link #await()} allows the polls to use. */
     void awaitEndOfPolls() {
         cluster.ports().forEach(port -> awaitNothingInUse(port, Map.of(), POLL_TIME.plus(PATIENCE)));
     }
@@ -98,7 +123,7 @@ final class ClusterRestCheck {
     }
 
     private Future<?> probeNode(LoadClients clients, int port) {
-        String group = "probe/" + LoadData.anyOf(cluster.groups());
+        String group = PREFIX + LoadData.anyOf(cluster.groups());
         String folder = newKey(group) + "/";
         String lock = "/v1/locks/" + newKey("lock") + "?prefix=" + group;
         String lease = LoadData.newId();

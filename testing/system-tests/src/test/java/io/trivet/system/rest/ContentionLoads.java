@@ -19,13 +19,14 @@ import java.util.List;
 final class ContentionLoads {
     static final ExtremeLoad TRANSACTIONS =
             ExtremeLoad.of("conflicting-transactions", ContentionLoads::conflictingTransactions);
+    static final ExtremeLoad PREFIX_DELETES = ExtremeLoad.of("prefix-deletes", ContentionLoads::prefixDeletes);
 
     static final List<ExtremeLoad> ALL = List.of(
             TRANSACTIONS,
             ExtremeLoad.of("idempotency-keys", ContentionLoads::idempotencyKeys),
             ExtremeLoad.of("idempotency-keys-ahead", ContentionLoads::idempotencyKeysAhead),
             ExtremeLoad.of("lock-waiters", ContentionLoads::lockWaiters),
-            ExtremeLoad.of("prefix-deletes", ContentionLoads::prefixDeletes));
+            PREFIX_DELETES);
 
     private ContentionLoads() {}
 

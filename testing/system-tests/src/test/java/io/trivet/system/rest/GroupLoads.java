@@ -17,14 +17,17 @@ import java.util.function.Function;
 /** Loads that send more new keys to one partition than its cache holds. */
 final class GroupLoads {
     static final ExtremeLoad PUTS = ExtremeLoad.of("group-puts", run -> floodWithBatches(run, LoadData::put));
+    static final ExtremeLoad DELETES =
+            ExtremeLoad.of("group-deletes", run -> floodWithBatches(run, LoadData::deleteOnce));
+    static final ExtremeLoad TRANSACTIONS = ExtremeLoad.of("group-transactions", GroupLoads::transactions);
 
     static final List<ExtremeLoad> ALL = List.of(
             PUTS.essential(),
-            ExtremeLoad.of("group-deletes", run -> floodWithBatches(run, LoadData::deleteOnce)),
+            DELETES,
             ExtremeLoad.of("group-gets", run -> floodWithBatches(run, LoadData::get)),
             ExtremeLoad.of("group-restores", run -> floodWithBatches(run, key -> restore(key, 1))),
             ExtremeLoad.of("group-single-puts", GroupLoads::singlePuts),
-            ExtremeLoad.of("group-transactions", GroupLoads::transactions),
+            TRANSACTIONS,
             ExtremeLoad.of("history-rules", GroupLoads::historyRules));
 
     private GroupLoads() {}

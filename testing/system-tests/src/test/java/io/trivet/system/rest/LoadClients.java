@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
@@ -52,11 +53,12 @@ final class LoadClients implements AutoCloseable {
     /** Clients that each start their next step as soon as the last one has ended. */
     record Crowd(int clients, Supplier<Future<?>> step) {}
 
-    LoadClients(ClientEventLoop loop, List<Integer> ports) {
+    LoadClients(ClientEventLoop loop, List<Integer> ports, HttpClientOptions options) {
         this.loop = loop;
         this.ports = ports;
         this.http = loop.vertx()
                 .httpClientBuilder()
+                .with(options)
                 .with(new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS_PER_NODE))
                 // The request on a broken connection fails with the same error.
                 .withConnectHandler(connection -> connection.exceptionHandler(ignored -> {}))

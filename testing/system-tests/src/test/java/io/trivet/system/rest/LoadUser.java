@@ -3,6 +3,9 @@ package io.trivet.system.rest;
 import io.trivet.auth.StoredToken;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -17,11 +20,12 @@ enum LoadUser {
         return "token-of-the-user-" + name();
     }
 
-    static String usersFile() {
-        return JsonObject.of(
-                        "users",
-                        new JsonArray(Stream.of(values()).map(LoadUser::toJson).toList()))
-                .encode();
+    /** Creates the users file if necessary, and keeps its other users. */
+    static void addAllTo(Path file) throws IOException {
+        JsonObject content = new JsonObject(Files.exists(file) ? Files.readString(file) : "{}");
+        JsonArray users = content.getJsonArray("users", new JsonArray());
+        Stream.of(values()).map(LoadUser::toJson).forEach(users::add);
+        Files.writeString(file, content.put("users", users).encode());
     }
 
     private JsonObject toJson() {

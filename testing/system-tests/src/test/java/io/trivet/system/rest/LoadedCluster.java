@@ -2,48 +2,58 @@ package io.trivet.system.rest;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.trivet.local.cluster.TlsMode;
 import io.trivet.system.check.DatabaseChecker;
 import io.trivet.system.cluster.ClientEventLoop;
-import io.trivet.system.cluster.LocalCliDriver;
 import io.trivet.system.cluster.LocalTestCluster;
 import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.rest.LoadClients.Reply;
+import io.trivet.system.sites.SiteUnderTest;
 import io.trivet.system.support.TimedWait;
+import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Three real nodes with both roles and several users, and the ways to look into them. */
-final class LoadedCluster implements AutoCloseable {
+/** A running cluster that knows the {@link LoadUser}s, and the ways to load it and to look into it. */
+public final class LoadedCluster implements AutoCloseable {
     private final ClientEventLoop loop = new ClientEventLoop();
     private final Map<Integer, String> groupOfPartition = new HashMap<>();
     private final LocalTestCluster processes;
+    private final HttpClientOptions httpOptions;
+    private final Optional<TlsHangUps> tlsHangUps;
     private final DatabaseChecker databases;
     private final LoadClients observer;
+    private int runs;
 
-    LoadedCluster(int heapMebibytes) throws IOException {
-        List<String> program = new ArrayList<>(List.of("env", "LOCAL_JAVA_OPTS=-Xmx" + heapMebibytes + "m"));
-        program.addAll(LocalTestCluster.PROGRAM);
-        processes = new LocalTestCluster(0, 3, program, false, TlsMode.OFF);
+    /** @param httpOptions say whether the nodes use TLS, and which authority to trust */
+    LoadedCluster(LocalTestCluster processes, HttpClientOptions httpOptions) {
+        this.processes = processes;
+        this.httpOptions = httpOptions;
+        tlsHangUps = httpOptions.isSsl()
+                ? Optional.of(new TlsHangUps(loop.vertx(), httpOptions.getTrustOptions()))
+                : Optional.empty();
         databases = new DatabaseChecker(loop.vertx(), processes);
         observer = newClients();
+        // Each node needs a moment to notice new users.
+        ports().forEach(port -> read(HttpCall.of("GET /v1/mapping?key=any").to(port)));
+        findGroups();
     }
 
-    void start(JsonObject settings) throws IOException {
-        Path users = processes.data().resolveSibling("users.json");
-        LocalCliDriver.addSettings(processes.data(), settings.copy().put("USERS_FILE", users.toString()));
-        Files.writeString(users, LoadUser.usersFile());
-        processes.start(TlsMode.OFF, "--consul");
+    /** The loads get their own users, so that the fair shares protect the other clients of the site. */
+    public static LoadedCluster of(SiteUnderTest site) throws IOException {
+        LoadUser.addAllTo(site.cluster().data().resolve("users.json"));
+        return new LoadedCluster(site.cluster(), site.access().clientOptions());
+    }
+
+    private void findGroups() {
         long partitions = metrics(ports().get(0)).sum("partitions");
         while (groupOfPartition.size() < partitions) {
             String group = LoadData.newKey("@") + "/";
@@ -65,11 +75,15 @@ final class LoadedCluster implements AutoCloseable {
     }
 
     LoadClients newClients() {
-        return new LoadClients(loop, ports());
+        return new LoadClients(loop, ports(), httpOptions);
     }
 
-    RudeClients newRudeClients() {
-        return new RudeClients(loop.vertx(), ports());
+    /** Each run gets its own prefix, which starts with the name, and its group is in the next partition. */
+    LoadRun newRun(String name, Duration patience) {
+        String prefix = name + "-" + ++runs + "/";
+        String group = prefix + groups().get(runs % groups().size());
+        RudeClients rude = new RudeClients(loop.vertx(), ports(), tlsHangUps);
+        return new LoadRun(prefix, group, newClients(), rude, this, patience);
     }
 
     String leaderOf(String key) {
@@ -140,9 +154,9 @@ final class LoadedCluster implements AutoCloseable {
         }
     }
 
+    /** Leaves the nodes running. */
     @Override
     public void close() {
         loop.close();
-        processes.close();
     }
 }

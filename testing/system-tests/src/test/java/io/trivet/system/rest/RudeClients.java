@@ -10,6 +10,7 @@ import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -24,12 +25,15 @@ final class RudeClients {
 
     private final Vertx vertx;
     private final List<Integer> ports;
+    private final Optional<TlsHangUps> tls;
     private final Set<SocketChannel> open = ConcurrentHashMap.newKeySet();
     private final LongAdder sent = new LongAdder();
 
-    RudeClients(Vertx vertx, List<Integer> ports) {
+    /** @param tls is present if the nodes use TLS. Only {@code abandon} works then. */
+    RudeClients(Vertx vertx, List<Integer> ports, Optional<TlsHangUps> tls) {
         this.vertx = vertx;
         this.ports = ports;
+        this.tls = tls;
     }
 
     /** Keeps the connection until {@link #resetAll}. */
@@ -69,6 +73,9 @@ final class RudeClients {
     }
 
     Future<Void> abandon(int port, byte[] bytes, long afterMillis) {
+        if (tls.isPresent()) {
+            return tls.get().abandon(port, bytes, afterMillis, sent::increment);
+        }
         return hold(port, bytes)
                 .compose(socket -> vertx.timer(Math.max(1, afterMillis)).onSuccess(late -> reset(socket)));
     }

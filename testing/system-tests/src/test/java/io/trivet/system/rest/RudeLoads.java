@@ -21,12 +21,14 @@ import java.util.stream.Stream;
 /** Loads whose clients leave early, or do not read. */
 final class RudeLoads {
     static final ExtremeLoad BATCHES = ExtremeLoad.of("abandoned-batches", RudeLoads::abandonedBatches);
+    static final ExtremeLoad SNAPSHOTS = ExtremeLoad.of("abandoned-snapshots", RudeLoads::abandonedSnapshots);
+    static final ExtremeLoad UPLOADS = ExtremeLoad.of("abandoned-uploads", RudeLoads::abandonedUploads);
 
     static final List<ExtremeLoad> ALL = List.of(
             BATCHES.essential(),
-            ExtremeLoad.of("abandoned-snapshots", RudeLoads::abandonedSnapshots).essential(),
+            SNAPSHOTS.essential(),
             ExtremeLoad.of("hasty-lists", RudeLoads::hastyLists).essential(),
-            ExtremeLoad.of("abandoned-uploads", RudeLoads::abandonedUploads).essential(),
+            UPLOADS.essential(),
             ExtremeLoad.of("abandoned-waits", RudeLoads::abandonedWaits).essential(),
             ExtremeLoad.of("slow-readers", RudeLoads::slowReaders));
 

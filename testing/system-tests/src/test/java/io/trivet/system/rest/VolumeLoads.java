@@ -25,12 +25,14 @@ import java.util.stream.Stream;
 
 /** Loads with thousands of watches, locks or keys, or with the largest values. */
 final class VolumeLoads {
+    static final ExtremeLoad LARGEST_VALUES = ExtremeLoad.of("largest-values", VolumeLoads::largestValues);
+
     static final List<ExtremeLoad> ALL = List.of(
             ExtremeLoad.of("watches-on-new-prefixes", VolumeLoads::watchesOnNewPrefixes),
             ExtremeLoad.of("long-polls", VolumeLoads::longPolls),
             ExtremeLoad.of("many-locks", VolumeLoads::manyLocks),
             ExtremeLoad.of("owned-keys", VolumeLoads::ownedKeys),
-            ExtremeLoad.of("largest-values", VolumeLoads::largestValues),
+            LARGEST_VALUES,
             ExtremeLoad.of("lists-of-new-prefixes", VolumeLoads::listsOfNewPrefixes),
             ExtremeLoad.of("mass-expiry", run -> expireTogether(run, run.prefix())),
             ExtremeLoad.of("mass-expiry-in-a-group", run -> expireTogether(run, run.group())),
