@@ -7,6 +7,8 @@ import io.trivet.transport.message.RpcResponse;
 import io.trivet.transport.rpc.MessageBatch;
 import io.trivet.transport.rpc.RpcHandler;
 import io.vertx.core.Future;
+import java.util.List;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -35,29 +37,24 @@ record NodeRpcHandler(
 
     @Override
     public Future<RpcResponse> handle(MessageBatch.Sender from, RpcRequest<?> request) {
-        if (request instanceof RpcRequest.GetMap) {
-            return Future.succeededFuture(new RpcResponse.NewestMap(maps.newest()));
-        } else if (request instanceof RpcRequest.GetFacts
-                || request instanceof RpcRequest.GetInventory
-                || request instanceof RpcRequest.GetActivity) {
-            return doctor.handle(from, request);
-        } else if (request instanceof RpcRequest.GetClock) {
-            return Future.succeededFuture(new RpcResponse.Clock(systemMillis.getAsLong()));
-        } else if (request instanceof RpcRequest.GetLineage getLineage) {
-            return lineages.latestLineage(getLineage.identity()).map(RpcResponse.Lineage::new);
-        } else if (request instanceof RpcRequest.DeclareLost declareLost) {
-            if (maps.newest()
-                    .filter(map -> map.clusterId().equals(declareLost.cluster()))
-                    .isPresent()) {
-                lineages.markLost(declareLost.workers());
+        return switch (request) {
+            case RpcRequest.GetMap _ -> Future.succeededFuture(new RpcResponse.NewestMap(maps.newest()));
+            case RpcRequest.GetFacts _, RpcRequest.GetInventory _, RpcRequest.GetActivity _ ->
+                doctor.handle(from, request);
+            case RpcRequest.GetClock _ -> Future.succeededFuture(new RpcResponse.Clock(systemMillis.getAsLong()));
+            case RpcRequest.GetLineage(UUID identity) ->
+                lineages.latestLineage(identity).map(RpcResponse.Lineage::new);
+            case RpcRequest.DeclareLost(UUID cluster, List<UUID> workers) -> {
+                if (maps.newest().filter(map -> map.clusterId().equals(cluster)).isPresent()) {
+                    lineages.markLost(workers);
+                }
+                yield Future.succeededFuture(new RpcResponse.Ok());
             }
-            return Future.succeededFuture(new RpcResponse.Ok());
-        } else if (request instanceof RpcRequest.RunCommand runCommand) {
-            return commands.apply(runCommand.command()).map(result -> result);
-        } else if (request instanceof RpcRequest.Ping) {
-            return Future.succeededFuture(new RpcResponse.Ok());
-        }
-        return Future.failedFuture("the main endpoint does not handle this type of request");
+            case RpcRequest.RunCommand runCommand ->
+                commands.apply(runCommand.command()).map(result -> result);
+            case RpcRequest.Ping _ -> Future.succeededFuture(new RpcResponse.Ok());
+            default -> Future.failedFuture("the main endpoint does not handle this type of request");
+        };
     }
 
     @Override

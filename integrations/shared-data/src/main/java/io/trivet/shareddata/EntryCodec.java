@@ -118,18 +118,17 @@ record EntryCodec(FilteredSerializer serializer) {
 
     /** Equal JSON can differ in the order of its fields and in the form of its numbers. */
     private static Object canonicalJson(Object json) {
-        if (json instanceof JsonObject object) {
-            Map<String, Object> sorted = new TreeMap<>();
-            object.forEach(field -> sorted.put(field.getKey(), canonicalJson(field.getValue())));
-            return new JsonObject(sorted);
-        }
-        if (json instanceof JsonArray array) {
-            return new JsonArray(array.stream().map(EntryCodec::canonicalJson).toList());
-        }
-        if (json instanceof Double number && number % 1 == 0) {
-            return new BigDecimal(number).toBigInteger();
-        }
-        return json;
+        return switch (json) {
+            case JsonObject object -> {
+                Map<String, Object> sorted = new TreeMap<>();
+                object.forEach(field -> sorted.put(field.getKey(), canonicalJson(field.getValue())));
+                yield new JsonObject(sorted);
+            }
+            case JsonArray array ->
+                new JsonArray(array.stream().map(EntryCodec::canonicalJson).toList());
+            case Double number when number % 1 == 0 -> new BigDecimal(number).toBigInteger();
+            case null, default -> json;
+        };
     }
 
     private static IllegalArgumentException unknownFormat() {

@@ -206,16 +206,17 @@ public final class RelayTransport implements ClusterTransport {
     }
 
     private void receive(RelayMessage message) {
-        if (message instanceof Forward forward) {
-            forwarder.forward(forward.address(), forward.body());
-        } else if (message instanceof Probe probe) {
-            answer(probe);
-        } else if (message instanceof Echo echo) {
-            Optional.ofNullable(routes.get(echo.from())).ifPresent(route -> update(route, echo));
-            nodes.onHeartbeat(echo.heartbeat());
-        } else if (message instanceof KnownNodes reachable) {
-            Set<String> known = nodes.heartbeatAges().keySet();
-            reachable.nodes().stream().filter(node -> !known.contains(node)).forEach(node -> probe(node, true));
+        switch (message) {
+            case Forward forward -> forwarder.forward(forward.address(), forward.body());
+            case Probe probe -> answer(probe);
+            case Echo echo -> {
+                Optional.ofNullable(routes.get(echo.from())).ifPresent(route -> update(route, echo));
+                nodes.onHeartbeat(echo.heartbeat());
+            }
+            case KnownNodes reachable -> {
+                Set<String> known = nodes.heartbeatAges().keySet();
+                reachable.nodes().stream().filter(node -> !known.contains(node)).forEach(node -> probe(node, true));
+            }
         }
     }
 

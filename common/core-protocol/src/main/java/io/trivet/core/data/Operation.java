@@ -169,16 +169,14 @@ public record Operation(
 
         /** Returns the size of the value that the action carries to the leader. */
         default int valueBytes() {
-            if (this instanceof TransactionStep.WriteIntent intent) {
-                return intent.write().map(Action::valueBytes).orElse(0);
-            }
-            if (this instanceof Causal causal) {
-                return causal.write.valueBytes();
-            }
-            if (this instanceof Merge merge) {
-                return merge.pulled.length();
-            }
-            return this instanceof Put put ? put.value.length() : 0;
+            return switch (this) {
+                case Put put -> put.value.length();
+                case TransactionStep.WriteIntent intent ->
+                    intent.write().map(Action::valueBytes).orElse(0);
+                case Causal causal -> causal.write.valueBytes();
+                case Merge merge -> merge.pulled.length();
+                default -> 0;
+            };
         }
 
         /** Returns the expected size of the value if it exceeds {@link KeyState.Content#LARGE_BYTES}, otherwise 0. */

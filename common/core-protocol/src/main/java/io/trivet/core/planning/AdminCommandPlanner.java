@@ -26,27 +26,19 @@ public final class AdminCommandPlanner {
      */
     public static ClusterMap apply(AdminCommand command, ClusterMap map, ClusterHealth health) {
         AdminCommandPlanner planner = new AdminCommandPlanner(map, health);
-        if (command instanceof AdminCommand.Drain drain) {
-            return planner.drain(planner.worker(drain.worker()));
-        }
-        if (command instanceof AdminCommand.Undrain undrain) {
-            return planner.undrain(planner.worker(undrain.worker()));
-        }
-        if (command instanceof AdminCommand.Remove remove) {
-            return planner.remove(planner.worker(remove.worker()));
-        }
-        if (command instanceof AdminCommand.Recover recover) {
-            recover.lost().stream().mapToObj(planner::worker).forEach(planner::refuseUnlessDown);
-            return new QuorumRecovery(map, health, recover.lost()).run();
-        }
-        if (command instanceof AdminCommand.SetUsers users) {
-            return planner.setUsers(users);
-        }
-        if (command instanceof AdminCommand.SetQuota set) {
-            return setQuota(map, set.quota());
-        }
-        // Rebalance only makes the controller run the planner. The UpgradePlanner handles FinalizeUpgrade.
-        return map;
+        return switch (command) {
+            case AdminCommand.Drain(int worker) -> planner.drain(planner.worker(worker));
+            case AdminCommand.Undrain(int worker) -> planner.undrain(planner.worker(worker));
+            case AdminCommand.Remove(int worker) -> planner.remove(planner.worker(worker));
+            case AdminCommand.Recover recover -> {
+                recover.lost().stream().mapToObj(planner::worker).forEach(planner::refuseUnlessDown);
+                yield new QuorumRecovery(map, health, recover.lost()).run();
+            }
+            case AdminCommand.SetUsers users -> planner.setUsers(users);
+            case AdminCommand.SetQuota(Quota quota) -> setQuota(map, quota);
+            // Rebalance only makes the controller run the planner. The UpgradePlanner handles FinalizeUpgrade.
+            case AdminCommand.Rebalance _, AdminCommand.FinalizeUpgrade _, AdminCommand.Conditional _ -> map;
+        };
     }
 
     private static ClusterMap setQuota(ClusterMap map, Quota quota) {

@@ -187,16 +187,15 @@ final class OperationDriver {
         if (isAwaited(attempt)) {
             gateway.router.onServed(partition(), attempt.worker());
         }
-        if (outcome instanceof OperationOutcome.Found found) {
-            finish(new GatewayResult.Found(retrySafety.id(), attempt.worker(), found.row()));
-        } else if (outcome instanceof StepReply step) {
-            finish(new GatewayResult.Stepped(retrySafety.id(), attempt.worker(), step));
-        } else if (outcome instanceof OperationOutcome.TooLarge large) {
-            finish(new GatewayResult.TooLarge(retrySafety.id(), large.size()));
-        } else if (outcome instanceof OperationOutcome.Done done && retrySafety.mayReturn(attempt, done.reply())) {
-            finish(new GatewayResult.Done(retrySafety.id(), attempt.worker(), done.reply()));
-        } else {
-            onInconclusive(attempt);
+        switch (outcome) {
+            case OperationOutcome.Found found ->
+                finish(new GatewayResult.Found(retrySafety.id(), attempt.worker(), found.row()));
+            case StepReply step -> finish(new GatewayResult.Stepped(retrySafety.id(), attempt.worker(), step));
+            case OperationOutcome.TooLarge large -> finish(new GatewayResult.TooLarge(retrySafety.id(), large.size()));
+            case OperationOutcome.Done done
+            when retrySafety.mayReturn(attempt, done.reply()) ->
+                finish(new GatewayResult.Done(retrySafety.id(), attempt.worker(), done.reply()));
+            default -> onInconclusive(attempt);
         }
     }
 

@@ -236,16 +236,19 @@ public final class WatchFeed {
         entry.polledAt = scheduler.nowMillis();
         ChangeBuffer.Lookup lookup =
                 entry.buffer.changesSince(from.position(), response.poll.keys(), response.remainingBytes());
-        if (lookup instanceof ChangeBuffer.Lookup.Available available) {
-            response.addChanges(from, available);
-        } else if (lookup instanceof ChangeBuffer.Lookup.Gap && response.poll.catchesUpOnPrefix()) {
-            response.prefixScans.add(() -> scanPrefix(from, entry, leader, response));
-        } else if (lookup instanceof ChangeBuffer.Lookup.Gap gap) {
-            response.addGap(from, gap.to());
-        } else if (lookup instanceof ChangeBuffer.Lookup.NewerLeader) {
-            response.addNotLeading(from);
-        } else if (!entry.scanning && canScan(partition, entry, leader)) {
-            response.scans.add(scan(partition, entry, leader, from.position().ballot()));
+        switch (lookup) {
+            case ChangeBuffer.Lookup.Available available -> response.addChanges(from, available);
+            case ChangeBuffer.Lookup.Gap _
+            when response.poll.catchesUpOnPrefix() ->
+                response.prefixScans.add(() -> scanPrefix(from, entry, leader, response));
+            case ChangeBuffer.Lookup.Gap gap -> response.addGap(from, gap.to());
+            case ChangeBuffer.Lookup.NewerLeader _ -> response.addNotLeading(from);
+            case ChangeBuffer.Lookup.NeedsScan _ -> {
+                if (!entry.scanning && canScan(partition, entry, leader)) {
+                    response.scans.add(
+                            scan(partition, entry, leader, from.position().ballot()));
+                }
+            }
         }
     }
 

@@ -101,19 +101,20 @@ public final class AdminEndpoints {
     }
 
     static Throwable toProblem(Throwable failure) {
-        if (failure instanceof AdminCommand.RefusedException) {
-            return new ProblemException(ProblemType.COMMAND_REFUSED, failure.getMessage());
-        }
-        if (failure instanceof AdminCommand.OutdatedException outdated) {
-            String detail = outdated.getMessage() + " Nothing was changed. If you still want the command, repeat it"
-                    + " with map_version=" + outdated.mapVersion() + ".";
-            return new ProblemException(ProblemType.COMMAND_OUTDATED, detail)
-                    .withField("map_version", outdated.mapVersion());
-        }
-        if (failure instanceof UnavailableException) {
-            return new ProblemException(ProblemType.UNAVAILABLE, failure.getMessage() + " Nothing was changed.");
-        }
-        return failure instanceof AdminClient.OutcomeUnknownException ? outcomeUnknown(failure.getMessage()) : failure;
+        return switch (failure) {
+            case AdminCommand.RefusedException _ ->
+                new ProblemException(ProblemType.COMMAND_REFUSED, failure.getMessage());
+            case AdminCommand.OutdatedException outdated -> {
+                String detail = outdated.getMessage() + " Nothing was changed. If you still want the command, repeat it"
+                        + " with map_version=" + outdated.mapVersion() + ".";
+                yield new ProblemException(ProblemType.COMMAND_OUTDATED, detail)
+                        .withField("map_version", outdated.mapVersion());
+            }
+            case UnavailableException _ ->
+                new ProblemException(ProblemType.UNAVAILABLE, failure.getMessage() + " Nothing was changed.");
+            case AdminClient.OutcomeUnknownException _ -> outcomeUnknown(failure.getMessage());
+            default -> failure;
+        };
     }
 
     private static ProblemException outcomeUnknown(String reason) {

@@ -48,21 +48,22 @@ final class EventEncoder {
     }
 
     private EventText text(WatchEvent event) {
-        if (event instanceof WatchEvent.Changed changed) {
-            return new EventText(changed.changes().stream()
-                    .map(change -> encodedChanges.computeIfAbsent(change, EventEncoder::encodeChange))
-                    .toList());
-        } else if (event instanceof WatchEvent.Ready ready) {
-            return EventText.of(event(ready.id(), "ready", new JsonObject().put("resumed", ready.resumed())));
-        } else if (event instanceof WatchEvent.Reset reset) {
-            String detail = "Some changes were missed. To catch up, list the keys again.";
-            return EventText.of(event(reset.id(), "reset", new JsonObject().put("detail", detail)));
-        } else if (event instanceof WatchEvent.Checkpoint checkpoint) {
-            return EventText.of("id: " + checkpoint.id() + "\n\n");
-        } else if (event instanceof WatchEvent.Unavailable unavailable) {
-            return end(UNAVAILABLE, unavailable.detail());
-        }
-        return event instanceof WatchEvent.End ? STOPPING : KEEP_ALIVE;
+        return switch (event) {
+            case WatchEvent.Changed changed ->
+                new EventText(changed.changes().stream()
+                        .map(change -> encodedChanges.computeIfAbsent(change, EventEncoder::encodeChange))
+                        .toList());
+            case WatchEvent.Ready(boolean resumed, String id) ->
+                EventText.of(event(id, "ready", new JsonObject().put("resumed", resumed)));
+            case WatchEvent.Reset(String id) -> {
+                String detail = "Some changes were missed. To catch up, list the keys again.";
+                yield EventText.of(event(id, "reset", new JsonObject().put("detail", detail)));
+            }
+            case WatchEvent.Checkpoint(String id) -> EventText.of("id: " + id + "\n\n");
+            case WatchEvent.Unavailable(String detail) -> end(UNAVAILABLE, detail);
+            case WatchEvent.End _ -> STOPPING;
+            case WatchEvent.KeepAlive _, WatchEvent.Gap _ -> KEEP_ALIVE;
+        };
     }
 
     /** Returns a whole stream that only says why the node is unavailable. */

@@ -8,6 +8,7 @@ import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Precondition.Match;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.TransactionStep;
 import io.trivet.core.transaction.TransactionRequest;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -35,11 +36,11 @@ public final class RequestFingerprint {
         RequestFingerprint fingerprint = new RequestFingerprint(1).add(conditions.size());
         for (Condition condition : conditions) {
             fingerprint.add(condition.key());
-            if (condition instanceof Condition.Matches matches) {
-                fingerprint.add(0).add(matches.precondition());
-            } else if (condition instanceof Condition.Held held) {
+            switch (condition) {
+                case Condition.Matches matches -> fingerprint.add(0).add(matches.precondition());
                 // The fencing number is left out, because rows store fingerprints that were made without it.
-                fingerprint.add(1).add(Bytes.utf8(held.leaseId().toString()));
+                case Condition.Held held ->
+                    fingerprint.add(1).add(Bytes.utf8(held.leaseId().toString()));
             }
         }
         operations.forEach(item -> fingerprint.add(item.key()).add(item.action()));
@@ -59,24 +60,22 @@ public final class RequestFingerprint {
     }
 
     private RequestFingerprint add(Action action) {
-        if (action instanceof Action.Put put) {
-            add(1).add(put.value()).add(Bytes.utf8(put.mediaType())).add(put.ttlMillis());
-            put.saved().ifPresent(saved -> add(saved.version()).add(saved.expiresAt()));
-        } else if (action instanceof Action.Delete) {
-            add(2);
-        } else if (action instanceof Action.Increment increment) {
-            add(3).add(increment.delta()).add(increment.ttlMillis()).add(increment.max());
-            if (increment.hasMin()) {
-                add(increment.min());
+        switch (action) {
+            case Action.Put put -> {
+                add(1).add(put.value()).add(Bytes.utf8(put.mediaType())).add(put.ttlMillis());
+                put.saved().ifPresent(saved -> add(saved.version()).add(saved.expiresAt()));
             }
-        } else if (action instanceof Action.Touch touch) {
-            add(4).add(touch.ttlMillis());
-        } else if (action instanceof Action.OnLock onLock) {
-            add(5).add(Bytes.utf8(describe(onLock)));
-        } else if (action instanceof Action.Revert revert) {
-            add(7).add(revert.from()).add(revert.to());
-        } else {
-            add(6);
+            case Action.Delete _ -> add(2);
+            case Action.Increment increment -> {
+                add(3).add(increment.delta()).add(increment.ttlMillis()).add(increment.max());
+                if (increment.hasMin()) {
+                    add(increment.min());
+                }
+            }
+            case Action.Touch touch -> add(4).add(touch.ttlMillis());
+            case Action.OnLock onLock -> add(5).add(Bytes.utf8(describe(onLock)));
+            case Action.Revert revert -> add(7).add(revert.from()).add(revert.to());
+            case Action.Get _, Action.Erase _, Action.Causal _, Action.Merge _, TransactionStep _ -> add(6);
         }
         return this;
     }
@@ -84,14 +83,14 @@ public final class RequestFingerprint {
     /** Stored rows contain hashes of these texts, so they must never change. */
     private static String describe(Action.OnLock action) {
         String lease = "[leaseId=" + action.leaseId();
-        if (action instanceof Action.Acquire acquire) {
-            return "Acquire" + lease + ", owner=" + acquire.owner() + ", permits=" + acquire.permits()
-                    + ", leaseMillis=" + acquire.leaseMillis() + ", waitMillis=" + acquire.waitMillis() + "]";
-        }
-        if (action instanceof Action.Abandon abandon) {
-            return "Abandon" + lease + ", fencingNumber=" + abandon.fencingNumber() + "]";
-        }
-        return (action instanceof Action.Renew ? "Renew" : "Release") + lease + "]";
+        return switch (action) {
+            case Action.Acquire acquire ->
+                "Acquire" + lease + ", owner=" + acquire.owner() + ", permits=" + acquire.permits() + ", leaseMillis="
+                        + acquire.leaseMillis() + ", waitMillis=" + acquire.waitMillis() + "]";
+            case Action.Abandon abandon -> "Abandon" + lease + ", fencingNumber=" + abandon.fencingNumber() + "]";
+            case Action.Renew _ -> "Renew" + lease + "]";
+            case Action.Release _ -> "Release" + lease + "]";
+        };
     }
 
     private RequestFingerprint add(Precondition condition) {

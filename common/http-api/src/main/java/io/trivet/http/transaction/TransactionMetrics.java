@@ -44,14 +44,13 @@ public final class TransactionMetrics {
     }
 
     private static Outcome outcomeOf(TransactionOutcome result) {
-        if (result instanceof TransactionOutcome.Decided decided) {
-            return decided.replayed()
-                    ? Outcome.REPLAYED
-                    : decided.decision().isCommitted() ? Outcome.COMMITTED : Outcome.DECLINED;
-        }
-        return result instanceof TransactionOutcome.Undecided undecided
-                        && undecided.result() instanceof GatewayResult.Unknown
-                ? Outcome.UNKNOWN
-                : Outcome.NOT_DONE;
+        return switch (result) {
+            case TransactionOutcome.Decided decided when decided.replayed() -> Outcome.REPLAYED;
+            case TransactionOutcome.Decided decided ->
+                decided.decision().isCommitted() ? Outcome.COMMITTED : Outcome.DECLINED;
+            case TransactionOutcome.Undecided(GatewayResult.Unknown _) -> Outcome.UNKNOWN;
+            case TransactionOutcome.Undecided _, TransactionOutcome.TooLarge _, TransactionOutcome.IdReused _ ->
+                Outcome.NOT_DONE;
+        };
     }
 }

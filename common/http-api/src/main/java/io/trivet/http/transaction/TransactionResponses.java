@@ -30,37 +30,34 @@ public final class TransactionResponses {
     private TransactionResponses() {}
 
     static OperationId idOf(TransactionOutcome result) {
-        if (result instanceof Undecided undecided) {
-            return undecided.result().id();
-        }
-        if (result instanceof TransactionOutcome.TooLarge large) {
-            return large.id();
-        }
-        return result instanceof Decided decided ? decided.id() : ((IdReused) result).id();
+        return switch (result) {
+            case Decided decided -> decided.id();
+            case Undecided undecided -> undecided.result().id();
+            case TransactionOutcome.TooLarge large -> large.id();
+            case IdReused reused -> reused.id();
+        };
     }
 
     /** Throws a {@link ProblemException} unless the transaction was committed. */
     public static Decided requireCommitted(TransactionRequest transaction, TransactionOutcome result) {
-        if (result instanceof Undecided undecided) {
-            throw undecided(transaction, undecided.result());
-        }
-        if (result instanceof TransactionOutcome.TooLarge large) {
-            ProblemException refusal = new ProblemException(
-                    ProblemType.CONTENT_TOO_LARGE,
-                    "The present values of the transaction's keys together exceed the limit of "
-                            + transaction.stored().totalBytes()
-                            + " bytes. Nothing was changed by this request. Use fewer keys with large values,"
-                            + " or change them in a batch.");
-            throw OutcomeMapper.withId(refusal, large.id());
-        }
-        if (!(result instanceof Decided decided)) {
-            throw OutcomeMapper.withId(OutcomeMapper.idReused(), idOf(result));
-        }
-        if (!decided.decision().isCommitted()) {
-            throw OutcomeMapper.withId(declined(transaction, decided), decided.id())
-                    .withField(REPLAYED, decided.replayed());
-        }
-        return decided;
+        return switch (result) {
+            case Decided decided when decided.decision().isCommitted() -> decided;
+            case Decided decided ->
+                throw OutcomeMapper.withId(declined(transaction, decided), decided.id())
+                        .withField(REPLAYED, decided.replayed());
+            case Undecided undecided -> throw undecided(transaction, undecided.result());
+            case TransactionOutcome.TooLarge large -> throw OutcomeMapper.withId(tooLarge(transaction), large.id());
+            case IdReused reused -> throw OutcomeMapper.withId(OutcomeMapper.idReused(), reused.id());
+        };
+    }
+
+    private static ProblemException tooLarge(TransactionRequest transaction) {
+        return new ProblemException(
+                ProblemType.CONTENT_TOO_LARGE,
+                "The present values of the transaction's keys together exceed the limit of "
+                        + transaction.stored().totalBytes()
+                        + " bytes. Nothing was changed by this request. Use fewer keys with large values,"
+                        + " or change them in a batch.");
     }
 
     static ApiResponse committed(TransactionRequest transaction, Decided decided) {
@@ -133,12 +130,17 @@ public final class TransactionResponses {
 
     private static String describeFailure(Condition condition) {
         String key = "the key '" + condition.key().text() + "'";
-        if (condition instanceof Condition.Held held) {
-            boolean any = held.fencingNumber() == Condition.Held.ANY_GRANT;
-            return "the lease does not hold the lock in " + key
-                    + (any ? "" : " with the fencing number " + held.fencingNumber());
-        }
-        Precondition test = ((Condition.Matches) condition).precondition();
+        return switch (condition) {
+            case Condition.Held held -> {
+                boolean any = held.fencingNumber() == Condition.Held.ANY_GRANT;
+                yield "the lease does not hold the lock in " + key
+                        + (any ? "" : " with the fencing number " + held.fencingNumber());
+            }
+            case Condition.Matches matches -> describeFailure(key, matches.precondition());
+        };
+    }
+
+    private static String describeFailure(String key, Precondition test) {
         if (test.ifMatch() instanceof Match.Any) {
             return key + " does not exist";
         }

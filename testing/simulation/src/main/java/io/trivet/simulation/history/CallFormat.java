@@ -30,16 +30,14 @@ final class CallFormat {
     }
 
     static String action(Operation.Action action) {
-        if (action instanceof Operation.Action.Put put) {
-            return "put:" + escape(put.value()) + ":" + escape(Bytes.utf8(put.mediaType())) + ":" + put.ttlMillis();
-        }
-        if (action instanceof Operation.Action.Increment increment) {
-            return "increment:" + increment.delta();
-        }
-        if (action instanceof Operation.Action.Touch touch) {
-            return "touch:" + touch.ttlMillis();
-        }
-        return action instanceof Operation.Action.Delete ? "delete" : "get";
+        return switch (action) {
+            case Operation.Action.Put put ->
+                "put:" + escape(put.value()) + ":" + escape(Bytes.utf8(put.mediaType())) + ":" + put.ttlMillis();
+            case Operation.Action.Increment increment -> "increment:" + increment.delta();
+            case Operation.Action.Touch touch -> "touch:" + touch.ttlMillis();
+            case Operation.Action.Delete _ -> "delete";
+            default -> "get";
+        };
     }
 
     /** Joins If-Match, If-None-Match and the version with semicolons. No precondition is written as {@code -}. */
@@ -50,23 +48,25 @@ final class CallFormat {
     }
 
     private static String match(Match match) {
-        if (match instanceof Match.Tags tags) {
-            return tags.etags().stream().map(CallFormat::stamp).collect(Collectors.joining(",", "=", ""));
-        }
-        return match instanceof Match.Any ? "*" : NOTHING;
+        return switch (match) {
+            case Match.Tags tags ->
+                tags.etags().stream().map(CallFormat::stamp).collect(Collectors.joining(",", "=", ""));
+            case Match.Any _ -> "*";
+            case Match.NotGiven _ -> NOTHING;
+        };
     }
 
     private static String result(CallResult result) {
-        if (result instanceof CallResult.Read read) {
-            return read.seen()
-                    .map(s -> "seen:" + escape(s.value()) + ":" + stamp(s.etag()) + ":" + s.version())
-                    .orElse("absent");
-        }
-        if (result instanceof CallResult.Wrote wrote) {
-            WriteReply reply = wrote.reply();
-            return reply.kind() + ":" + stamp(reply.etag()) + ":" + reply.version() + ":" + reply.counter();
-        }
-        return result instanceof CallResult.Failed ? "failed" : "unknown";
+        return switch (result) {
+            case CallResult.Read read ->
+                read.seen()
+                        .map(s -> "seen:" + escape(s.value()) + ":" + stamp(s.etag()) + ":" + s.version())
+                        .orElse("absent");
+            case CallResult.Wrote(WriteReply reply) ->
+                reply.kind() + ":" + stamp(reply.etag()) + ":" + reply.version() + ":" + reply.counter();
+            case CallResult.Failed _ -> "failed";
+            case CallResult.Unknown _ -> "unknown";
+        };
     }
 
     private static String stamp(RowStamp stamp) {

@@ -101,9 +101,11 @@ final class IndexedHistory {
     }
 
     private static long ttl(Operation.Action action) {
-        return action instanceof Operation.Action.Put put
-                ? put.ttlMillis()
-                : action instanceof Operation.Action.Touch touch ? touch.ttlMillis() : 0;
+        return switch (action) {
+            case Operation.Action.Put put -> put.ttlMillis();
+            case Operation.Action.Touch touch -> touch.ttlMillis();
+            default -> 0;
+        };
     }
 
     private static Effect effect(IndexedCall op) {

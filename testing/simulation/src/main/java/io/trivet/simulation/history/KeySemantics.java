@@ -64,28 +64,22 @@ record KeySemantics(ValueIndex values, EtagIndex etags) {
 
     private Kind unconditionally(KeyModel state, Operation.Action action) {
         boolean present = state.isPresent();
-        if (action instanceof Operation.Action.Delete) {
-            return present ? Kind.DELETED : Kind.ABSENT;
-        }
-        if (action instanceof Operation.Action.Touch) {
-            return present ? Kind.TOUCHED : Kind.ABSENT;
-        }
-        boolean possible = !(action instanceof Operation.Action.Increment increment)
-                || sum(state, increment.delta()) != ValueIndex.NONE;
-        return !possible ? Kind.NOT_A_NUMBER : present ? Kind.REPLACED : Kind.CREATED;
+        return switch (action) {
+            case Operation.Action.Delete _ -> present ? Kind.DELETED : Kind.ABSENT;
+            case Operation.Action.Touch _ -> present ? Kind.TOUCHED : Kind.ABSENT;
+            case Operation.Action.Increment increment
+            when sum(state, increment.delta()) == ValueIndex.NONE -> Kind.NOT_A_NUMBER;
+            default -> present ? Kind.REPLACED : Kind.CREATED;
+        };
     }
 
     private KeyModel after(KeyModel state, IndexedCall op, int etag) {
-        Operation.Action action = op.call().action();
-        if (action instanceof Operation.Action.Put) {
-            return state.put(op.value(), etag, op.earliestExpiry(), op.latestExpiry());
-        }
-        if (action instanceof Operation.Action.Increment increment) {
-            return state.incremented(sum(state, increment.delta()), etag);
-        }
-        return action instanceof Operation.Action.Touch
-                ? state.touched(op.earliestExpiry(), op.latestExpiry())
-                : KeyModel.ABSENT;
+        return switch (op.call().action()) {
+            case Operation.Action.Put _ -> state.put(op.value(), etag, op.earliestExpiry(), op.latestExpiry());
+            case Operation.Action.Increment increment -> state.incremented(sum(state, increment.delta()), etag);
+            case Operation.Action.Touch _ -> state.touched(op.earliestExpiry(), op.latestExpiry());
+            default -> KeyModel.ABSENT;
+        };
     }
 
     /** Returns the index of the incremented value, or {@link ValueIndex#NONE} if the increment fails. */

@@ -181,29 +181,32 @@ final class SimTransactionClient {
 
     private void onResult(
             TransactionHistory.Sent sent, Optional<OperationId> id, int submission, TransactionOutcome result) {
-        // The limits on sizes hold only for this submission.
-        if (result instanceof TransactionOutcome.TooLarge large) {
-            onResult(sent, id, submission, refusal(large.id()));
-        } else if (result instanceof TransactionOutcome.Decided decided
-                && decided.decision().kind() == Decision.Kind.RESULT_TOO_LARGE) {
-            onResult(sent, id, submission, refusal(decided.id()));
-        } else if (result instanceof TransactionOutcome.Decided decided) {
-            sent.onDecided(decided, cluster.nowMicros());
-            decided.writes().forEach((key, reply) -> etags.put(key, reply.etag()));
-            if (decided.decision().isCommitted()) {
-                cluster.counters().committed++;
+        switch (result) {
+            // The limits on sizes hold only for this submission.
+            case TransactionOutcome.TooLarge large -> onResult(sent, id, submission, refusal(large.id()));
+            case TransactionOutcome.Decided decided
+            when decided.decision().kind() == Decision.Kind.RESULT_TOO_LARGE ->
+                onResult(sent, id, submission, refusal(decided.id()));
+            case TransactionOutcome.Decided decided -> {
+                sent.onDecided(decided, cluster.nowMicros());
+                decided.writes().forEach((key, reply) -> etags.put(key, reply.etag()));
+                if (decided.decision().isCommitted()) {
+                    cluster.counters().committed++;
+                }
+                if (decided.replayed()) {
+                    cluster.counters().replayed++;
+                }
+                end();
             }
-            if (decided.replayed()) {
-                cluster.counters().replayed++;
+            case TransactionOutcome.IdReused _ ->
+                cluster.invariants().report("a retry was taken for another transaction: " + sent.request);
+            case TransactionOutcome.Undecided(GatewayResult.NotApplied _)
+            when submission == 1 -> {
+                sent.onRefused();
+                end();
             }
-            end();
-        } else if (!(result instanceof TransactionOutcome.Undecided undecided)) {
-            cluster.invariants().report("a retry was taken for another transaction: " + sent.request);
-        } else if (undecided.result() instanceof GatewayResult.NotApplied && submission == 1) {
-            sent.onRefused();
-            end();
-        } else {
-            retryOrEnd(sent, id.or(() -> Optional.of(undecided.result().id())), submission);
+            case TransactionOutcome.Undecided(GatewayResult last) ->
+                retryOrEnd(sent, id.or(() -> Optional.of(last.id())), submission);
         }
     }
 

@@ -103,16 +103,15 @@ public final class StoreException extends RuntimeException {
 
     /** Classifies a failure of the driver or the server. */
     public static StoreException from(Throwable cause) {
-        if (cause instanceof StoreException failure) {
-            return failure;
-        }
-        if (cause instanceof PgException error) {
-            return from(error);
-        }
-        if (cause instanceof RuntimeException && !(cause instanceof VertxException)) {
-            return new StoreException(Kind.STATEMENT_FAILED, "unexpected response from PostgreSQL: " + cause, cause);
-        }
-        return new StoreException(Kind.UNAVAILABLE, "PostgreSQL cannot be reached: " + describe(cause), cause);
+        return switch (cause) {
+            case StoreException failure -> failure;
+            case PgException error -> from(error);
+            case RuntimeException _
+            when !(cause instanceof VertxException) ->
+                new StoreException(Kind.STATEMENT_FAILED, "unexpected response from PostgreSQL: " + cause, cause);
+            case null, default ->
+                new StoreException(Kind.UNAVAILABLE, "PostgreSQL cannot be reached: " + describe(cause), cause);
+        };
     }
 
     private static StoreException from(PgException error) {

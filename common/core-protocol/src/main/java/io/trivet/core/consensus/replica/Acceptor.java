@@ -47,46 +47,35 @@ public final class Acceptor {
     }
 
     public DurableAnswer decide(ReplicaRequest<?> request) {
-        if (request instanceof ReplicaRequest.Prepare prepare) {
-            return prepare(prepare);
-        }
-        if (request instanceof ReplicaRequest.Accept accept) {
-            return accept(accept);
-        }
-        if (request instanceof ReplicaRequest.Read read) {
-            return read(
-                    read.ballot(),
-                    storage -> storage.read(partition, read.keys()).map(ReplicaResponse.Rows::new));
-        }
-        if (request instanceof ReplicaRequest.ReadStamp read) {
-            return read(
-                    read.ballot(),
-                    storage -> storage.readStamp(partition, read.key()).map(ReplicaResponse.Stamp::new));
-        }
-        if (request instanceof ReplicaRequest.Purge purge) {
-            return purge(purge);
-        }
-        if (request instanceof ReplicaRequest.Digest range) {
-            return query(range.ballot(), storage -> storage.digest(partition, range.from(), range.limit()));
-        }
-        if (request instanceof ReplicaRequest.ListKeys list) {
-            return query(list.ballot(), storage -> storage.listKeys(partition, list.selection(), list.limit()));
-        }
-        if (request instanceof ReplicaRequest.ReadRange range) {
-            return read(
-                    range.ballot(),
-                    storage -> storage.readRange(partition, range.from(), range.limit())
-                            .map(page -> page));
-        }
-        if (request instanceof ReplicaRequest.CheckRange range) {
-            return query(range.ballot(), storage -> check(storage, range));
-        }
-        if (request instanceof ReplicaRequest.Settle settle) {
-            return query(
-                    settle.ballot(),
-                    storage -> storage.settle(partition, settle.position()).map(ReplicaResponse.Position::new));
-        }
-        throw new IllegalArgumentException("an acceptor cannot handle " + request);
+        return switch (request) {
+            case ReplicaRequest.Prepare prepare -> prepare(prepare);
+            case ReplicaRequest.Accept accept -> accept(accept);
+            case ReplicaRequest.Read read ->
+                read(
+                        read.ballot(),
+                        storage -> storage.read(partition, read.keys()).map(ReplicaResponse.Rows::new));
+            case ReplicaRequest.ReadStamp read ->
+                read(
+                        read.ballot(),
+                        storage -> storage.readStamp(partition, read.key()).map(ReplicaResponse.Stamp::new));
+            case ReplicaRequest.Purge purge -> purge(purge);
+            case ReplicaRequest.Digest range ->
+                query(range.ballot(), storage -> storage.digest(partition, range.from(), range.limit()));
+            case ReplicaRequest.ListKeys list ->
+                query(list.ballot(), storage -> storage.listKeys(partition, list.selection(), list.limit()));
+            case ReplicaRequest.ReadRange range ->
+                read(
+                        range.ballot(),
+                        storage -> storage.readRange(partition, range.from(), range.limit())
+                                .map(page -> page));
+            case ReplicaRequest.CheckRange range -> query(range.ballot(), storage -> check(storage, range));
+            case ReplicaRequest.Settle settle ->
+                query(
+                        settle.ballot(),
+                        storage -> storage.settle(partition, settle.position()).map(ReplicaResponse.Position::new));
+            case ReplicaRequest.Confirm _, ReplicaRequest.ProbeLeader _ ->
+                throw new IllegalArgumentException("an acceptor cannot handle " + request);
+        };
     }
 
     private DurableAnswer prepare(ReplicaRequest.Prepare request) {
