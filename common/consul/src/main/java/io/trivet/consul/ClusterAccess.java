@@ -141,7 +141,7 @@ final class ClusterAccess {
 
     /** Returns the key after which the next page starts. */
     static Optional<Bytes> nextOf(ListParameters.ResultPage page) {
-        return page.next().map(more -> page.items().get(page.items().size() - 1).key());
+        return page.next().map(more -> page.items().getLast().key());
     }
 
     /** Fails if the keys exceed one transaction. They do not show one moment. */

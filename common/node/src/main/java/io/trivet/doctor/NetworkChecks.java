@@ -141,8 +141,7 @@ record NetworkChecks(Examination found) {
         clocks.add(new Link(found.self(), 0, false, 0));
         clocks.sort(Comparator.comparing(Link::clockAheadMillis));
         Link median = clocks.get(clocks.size() / 2);
-        long spread =
-                clocks.get(clocks.size() - 1).clockAheadMillis() - clocks.get(0).clockAheadMillis();
+        long spread = clocks.getLast().clockAheadMillis() - clocks.getFirst().clockAheadMillis();
         return CheckResult.of(
                 "clocks",
                 "The clocks differ by about " + spread + " ms.",

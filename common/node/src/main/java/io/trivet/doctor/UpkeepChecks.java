@@ -71,7 +71,7 @@ record UpkeepChecks(Examination found) {
     }
 
     private static Instant time(long second) {
-        return Instant.ofEpochSecond(Math.max(0, Math.min(second, Instant.MAX.getEpochSecond())));
+        return Instant.ofEpochSecond(Math.clamp(second, 0, Instant.MAX.getEpochSecond()));
     }
 
     /** Up to three nodes hear of each backup, and a node forgets that backup when it restarts. */

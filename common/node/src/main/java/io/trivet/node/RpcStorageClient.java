@@ -104,7 +104,7 @@ public record RpcStorageClient(RpcEndpoint endpoint, Scheduler scheduler, Cluste
                 .forEach(worker -> requests.add(send(
                                 directory.laneAddress(worker, search.partition()),
                                 new RpcRequest.GetStoredRow(search.partition(), search.key()),
-                                Math.max(1, Math.min(POLL_TIMEOUT_MILLIS, remainingMillis)))
+                                Math.clamp(remainingMillis, 1, POLL_TIMEOUT_MILLIS))
                         .onSuccess(response -> {
                             if (holds(response, search.atLeast())) {
                                 found[0] = found[0].with(worker);

@@ -66,7 +66,7 @@ public final class FairShare {
      */
     public synchronized long keptFromUser(String user, long ofThisRequest) {
         long held = byUser.getOrDefault(user, 0L) - ofThisRequest;
-        return held > 0 && hasSeveralUsers.getAsBoolean() ? (held + SHARE_OF_FREE - 1) / SHARE_OF_FREE : 0;
+        return held > 0 && hasSeveralUsers.getAsBoolean() ? Math.ceilDiv(held, SHARE_OF_FREE) : 0;
     }
 
     public synchronized Map<String, Long> byUser() {

@@ -42,7 +42,7 @@ public final class PostgresSizes {
 
     /** @param memoryBytes 0 if unknown */
     public static String maxWalSize(long memoryBytes, long diskBytes) {
-        long forMemory = Math.min(MAX_WAL_BYTES, Math.max(DEFAULT_WAL_BYTES, 2 * memoryBytes));
-        return (Math.max(MIN_WAL_BYTES, Math.min(forMemory, diskBytes / 10)) >> 20) + "MB";
+        long forMemory = Math.clamp(2 * memoryBytes, DEFAULT_WAL_BYTES, MAX_WAL_BYTES);
+        return (Math.clamp(diskBytes / 10, MIN_WAL_BYTES, forMemory) >> 20) + "MB";
     }
 }

@@ -28,8 +28,8 @@ final class GroupedTimers {
     /** The delay is at least one millisecond, the minimum of a Vert.x timer. */
     Cancellable after(long now, long millis, Runnable task) {
         long delay = Math.max(1, millis);
-        long granularity = Math.max(1, Math.min(delay / DELAY_DIVISOR, MAX_LATENESS_MILLIS));
-        long due = Math.floorDiv(now + delay + granularity - 1, granularity) * granularity;
+        long granularity = Math.clamp(delay / DELAY_DIVISOR, 1, MAX_LATENESS_MILLIS);
+        long due = Math.ceilDiv(now + delay, granularity) * granularity;
         return slots.computeIfAbsent(due, at -> new Slot(at, at - now)).add(task);
     }
 

@@ -138,7 +138,7 @@ public final class TrivetCli {
                 return 0;
             }
             List<CommandLine> path = parser.getParseResult().asCommandLineList();
-            Object command = path.get(path.size() - 1).getCommand();
+            Object command = path.getLast().getCommand();
             if (command instanceof ClientCommand remote) {
                 return remote.execute(runtime, environment, streams);
             }

@@ -36,7 +36,7 @@ final class StatusReport {
         LocalSecurity security = context.cluster(spec).security();
         terminal.print(security.describe());
         NodeSpec first = nodes.get(0);
-        NodeSpec last = nodes.get(nodes.size() - 1);
+        NodeSpec last = nodes.getLast();
         String prefix = context.commandPrefix();
         terminal.println("""
 

@@ -113,7 +113,7 @@ public final class DiskMonitor {
 
     private static long pauseMillis(DiskSpace space) {
         long millisUntilFull = space.bytesUntil(DiskLevel.FULL) / FASTEST_BYTES_PER_MILLI;
-        return Math.max(MIN_PAUSE_MILLIS, Math.min(MAX_PAUSE_MILLIS, millisUntilFull));
+        return Math.clamp(millisUntilFull, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
     }
 
     /** Returns the real disk or the allowed size, whichever has less free space. */

@@ -35,7 +35,7 @@ record DiskSpace(long free, long tables, long reusable, long wal, long maxWal) {
     }
 
     private long reserve() {
-        return Math.max(MIN_RESERVE, Math.min(MAX_RESERVE, capacity() / 10));
+        return Math.clamp(capacity() / 10, MIN_RESERVE, MAX_RESERVE);
     }
 
     private long room() {

@@ -270,8 +270,7 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
 
     /** After a lost page, an entry of the index may lead to the row of another key. */
     private static boolean isOutOfOrder(Row row, List<ListedKey> earlier, KeySpan span) {
-        return !earlier.isEmpty()
-                && span.order().compare(earlier.get(earlier.size() - 1).key(), RowColumns.bytes(row, 0)) >= 0;
+        return !earlier.isEmpty() && span.order().compare(earlier.getLast().key(), RowColumns.bytes(row, 0)) >= 0;
     }
 
     private static ListedKey item(Row row) {

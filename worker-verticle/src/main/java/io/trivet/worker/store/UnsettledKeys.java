@@ -132,7 +132,7 @@ final class UnsettledKeys {
         public void bind(List<Request> requests, Tuple parameters) {
             parameters
                     .addValue(requests.stream().mapToLong(Request::last).max().orElseThrow())
-                    .addValue(requests.get(requests.size() - 1).settled.toArray(Long[]::new))
+                    .addValue(requests.getLast().settled.toArray(Long[]::new))
                     .addValue(requests.stream()
                             .flatMap(request -> request.newlySettled.stream())
                             .toArray(Integer[]::new))

@@ -50,7 +50,7 @@ final class TransactionBuilder implements Transaction {
     @Override
     public Transaction ifHeld(String lockKey, UUID leaseId, long fencingNumber) {
         ifHeld(lockKey, leaseId);
-        conditions.get(conditions.size() - 1).put("fencing_number", fencingNumber);
+        conditions.getLast().put("fencing_number", fencingNumber);
         return this;
     }
 

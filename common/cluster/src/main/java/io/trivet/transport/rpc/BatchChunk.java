@@ -29,7 +29,7 @@ record BatchChunk(String from, long batchId, int totalBytes, int index, byte[] b
     }
 
     static int count(int totalBytes) {
-        return (totalBytes + SIZE - 1) / SIZE;
+        return Math.ceilDiv(totalBytes, SIZE);
     }
 
     static BatchChunk of(String from, long batchId, Buffer whole, int index) {

@@ -111,7 +111,7 @@ interface BatchWriter {
         }
 
         private Section last() {
-            return sections.get(sections.size() - 1);
+            return sections.getLast();
         }
 
         @Override

@@ -37,7 +37,7 @@ final class MessageBatchCodec {
             messages.writeVarint(call.correlationId());
             RpcCodec.REQUEST.write(messages, call.request());
             if (call.request().expires()) {
-                messages.writeVarint(Math.min(Math.max(0, call.remainingMillis()), Integer.MAX_VALUE));
+                messages.writeVarint(Math.clamp(call.remainingMillis(), 0, Integer.MAX_VALUE));
             }
         } else if (message instanceof ResponseMessage reply) {
             messages.writeByte(RESPONSE);

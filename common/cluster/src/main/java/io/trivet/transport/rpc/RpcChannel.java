@@ -100,10 +100,10 @@ final class RpcChannel {
     }
 
     private OpenBatch currentBatch() {
-        if (batches.isEmpty() || batches.get(batches.size() - 1).writer.isFull()) {
+        if (batches.isEmpty() || batches.getLast().writer.isFull()) {
             batches.add(new OpenBatch(writerFactory.get(), new ArrayList<>()));
         }
-        return batches.get(batches.size() - 1);
+        return batches.getLast();
     }
 
     /** Sends all open batches. Returns the requests that could not be sent. */

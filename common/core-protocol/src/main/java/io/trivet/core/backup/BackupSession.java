@@ -92,7 +92,7 @@ final class BackupSession implements WriteObservers.Observer {
         lastNumber = request.number();
         outdated.onReceived(request.received());
         if (request.step() instanceof Step.Copy copy) {
-            int limit = Math.max(1, Math.min(copy.limit(), MAX_PAGE_KEYS));
+            int limit = Math.clamp(copy.limit(), 1, MAX_PAGE_KEYS);
             return copy(copy.after(), limit);
         }
         if (request.step() instanceof Step.TakeChanges take) {

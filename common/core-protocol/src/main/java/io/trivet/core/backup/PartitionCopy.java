@@ -60,7 +60,7 @@ final class PartitionCopy {
         long timeoutMillis = PAGE_TIMEOUT_FACTOR * settings.requestTimeoutMillis();
         return send(new Step.Copy(after, settings.pageKeys()), timeoutMillis).map(page -> {
             if (!page.values().isEmpty()) {
-                after = page.values().get(page.values().size() - 1).key();
+                after = page.values().getLast().key();
                 sink.copied(partition, page.values());
             }
             inDoubt &= !page.isServed();

@@ -32,7 +32,7 @@ public record VersionList(HistoryRule rule, List<HistoryEntry> entries) {
         if (!state.history().isEmpty()) {
             entries.addAll(decode(state.history()));
             // Only the row has the present value, and the effect of later touches.
-            entries.add(entries.remove(entries.size() - 1).withState(state));
+            entries.add(entries.removeLast().withState(state));
         }
         while (!entries.isEmpty() && (areTooMany(entries, rule) || oldestEndsAt(entries, rule) <= wallClockMillis)) {
             entries.remove(0);
@@ -50,7 +50,7 @@ public record VersionList(HistoryRule rule, List<HistoryEntry> entries) {
     /** Gives the newest version the time and the size of its transaction (rule one-time-per-transaction). */
     public static StoredHistory committed(StoredHistory history, CommitInfo info) {
         List<HistoryEntry> entries = new ArrayList<>(decode(history));
-        HistoryEntry newest = entries.remove(entries.size() - 1);
+        HistoryEntry newest = entries.removeLast();
         int writes = newest.transaction().isPresent() ? info.changedKeys() : 0;
         entries.add(newest.withOrigin(new Author(newest.author().user(), writes), info.time()));
         return new StoredHistory(encode(entries), history.dueAt());
@@ -79,7 +79,7 @@ public record VersionList(HistoryRule rule, List<HistoryEntry> entries) {
     }
 
     public HistoryEntry present() {
-        return entries.get(entries.size() - 1);
+        return entries.getLast();
     }
 
     /** Whether older versions were pushed out, have aged or were erased. */
@@ -165,7 +165,7 @@ public record VersionList(HistoryRule rule, List<HistoryEntry> entries) {
         int bytes = kept.stream().mapToInt(HistoryEntry::maxBytes).sum();
         if (present().kind() == HistoryEntry.Kind.UNDO && kept.size() > 1) {
             // As with the number of versions, the bytes that an undo adds count only from the next write on.
-            bytes -= kept.get(kept.size() - 1).maxBytes()
+            bytes -= kept.getLast().maxBytes()
                     + kept.get(kept.size() - 2).state().content().length();
         }
         while (kept.size() > 1 && (bytes > MAX_BYTES || areTooMany(kept, rule))) {

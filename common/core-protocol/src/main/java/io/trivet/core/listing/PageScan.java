@@ -69,7 +69,7 @@ final class PageScan {
     /** Returns the next step, if the page needs one. */
     private Future<Optional<Step>> take(Step step) {
         KeySpan span = step.span;
-        int limit = Math.max(1, Math.min(step.limit, KeyListing.STEP_KEYS));
+        int limit = Math.clamp(step.limit, 1, KeyListing.STEP_KEYS);
         return steps.take(query.within(span, limit), step.inShares).map(keys -> {
             int before = entries.items().size();
             entries.add(keys.items().stream().map(span::entryOf).toList(), Optional.empty());

@@ -44,7 +44,7 @@ final class LoadBounds {
                 Math.ceil(level(all, zone -> 0, most) - EPSILON));
 
         // A worker exceeds the load that keeps partitions evenly spread only if the replicas do not fit otherwise.
-        int evenlySpread = (replicas + candidates.zoneCount() - 1) / candidates.zoneCount();
+        int evenlySpread = Math.ceilDiv(replicas, candidates.zoneCount());
         IntToDoubleFunction spread = zone -> Math.min(cap, partitions * share(zone, evenlySpread));
         boolean canSpread = total(spread) + EPSILON >= all;
         IntToDoubleFunction from = canSpread ? zone -> 0 : spread;

@@ -67,7 +67,7 @@ final class AttemptTimeout {
     private void refresh() {
         long[] sorted = Arrays.copyOf(latencies, Math.min(recorded, WINDOW));
         Arrays.sort(sorted);
-        long p99 = sorted[(sorted.length * 99 + 99) / 100 - 1];
+        long p99 = sorted[Math.ceilDiv(sorted.length * 99, 100) - 1];
         millis = Math.max(settings.minMillis(), Math.min(p99, Integer.MAX_VALUE) * settings.factor());
         if (millis > settings.maxMillis()) {
             long underLoad = Math.min(MAX_MILLIS_UNDER_LOAD, MEDIAN_FACTOR * recentMedian());

@@ -2,7 +2,6 @@ package io.trivet.core.sharing;
 
 import io.trivet.core.data.KeyState;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,8 +26,7 @@ record StoredVersions(int validFrom, SharedRow hidden, Optional<Origin> shown) {
         List<Version> versions = new ArrayList<>(hidden.versions());
         shown.ifPresent(
                 origin -> versions.add(new Version(origin.site, origin.count, origin.writtenAt, expiresAt, value)));
-        Collections.reverse(versions);
-        return versions;
+        return versions.reversed();
     }
 
     SharedRow toRow(KeyState state) {

@@ -103,7 +103,7 @@ final class StepSender {
                 groups.add(new ArrayList<>());
                 bytes = 0;
             }
-            groups.get(groups.size() - 1).add(key);
+            groups.getLast().add(key);
             bytes += storedSizes.getOrDefault(key, 0);
         }
         return FutureSequence.forEach(

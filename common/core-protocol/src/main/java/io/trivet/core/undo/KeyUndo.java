@@ -86,7 +86,7 @@ public record KeyUndo(Optional<HistoryEntry> target, List<HistoryEntry> undone, 
     }
 
     public HistoryEntry present() {
-        return undone.get(undone.size() - 1);
+        return undone.getLast();
     }
 
     public Verdict verdict(long wallClockMillis) {

@@ -33,7 +33,7 @@ public record PrefixSet(List<Bytes> prefixes) {
     private static List<Bytes> outermost(List<Bytes> prefixes, int maxLength) {
         List<Bytes> kept = new ArrayList<>();
         for (Bytes prefix : prefixes.stream().sorted().toList()) {
-            if (kept.isEmpty() || !prefix.startsWith(kept.get(kept.size() - 1))) {
+            if (kept.isEmpty() || !prefix.startsWith(kept.getLast())) {
                 kept.add(prefix.length() > maxLength ? Bytes.of(Arrays.copyOf(prefix.array(), maxLength)) : prefix);
             }
         }

@@ -38,7 +38,7 @@ public record PartitionEndpoint(ClusterInfo cluster) {
         page.forEach(partition -> partitions.add(toJson(partition, map.assignment(partition))));
         JsonObject json = new JsonObject().put("map_version", map.version()).put("partitions", partitions);
         if (found.size() > page.size()) {
-            json.put("next", page.get(page.size() - 1).toString());
+            json.put("next", page.getLast().toString());
         }
         return ApiResponse.json(200, json);
     }

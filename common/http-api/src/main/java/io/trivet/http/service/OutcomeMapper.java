@@ -162,7 +162,7 @@ public final class OutcomeMapper {
         return reply.counter() == 0
                 ? problem
                 : problem.withField("expires_in_ms", reply.counter())
-                        .withHeader(HttpHeaders.RETRY_AFTER, Long.toString((reply.counter() + 999) / 1_000));
+                        .withHeader(HttpHeaders.RETRY_AFTER, Long.toString(Math.ceilDiv(reply.counter(), 1_000)));
     }
 
     public static ProblemException notAtHome() {

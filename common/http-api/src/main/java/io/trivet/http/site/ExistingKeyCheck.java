@@ -71,7 +71,7 @@ final class ExistingKeyCheck {
                     "The prefix '" + prefix + "' has too many keys to check their sizes in time",
                     "Share longer prefixes one at a time.");
         }
-        return Optional.of(page.items().get(page.items().size() - 1).key()).filter(last -> page.more());
+        return Optional.of(page.items().getLast().key()).filter(last -> page.more());
     }
 
     private static ProblemException refusal(String reason, String advice) {

@@ -29,7 +29,7 @@ record MeasurementRow(String name, List<String> figures, List<String> resources)
                 List.of(
                         formatByKind(result.cpuMicrosPerOperation()),
                         formatByKind(result.peakMemoryMegabytes()),
-                        result.rounds().get(result.rounds().size() - 1).disk().toString()));
+                        result.rounds().getLast().disk().toString()));
     }
 
     private static String millis(double millis) {

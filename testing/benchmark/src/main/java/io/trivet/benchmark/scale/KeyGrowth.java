@@ -56,7 +56,7 @@ record KeyGrowth(ScaleOptions options, BenchmarkContext context, ScaleFigures fi
                 if (options.includes(Part.KEYS)) {
                     measureOperations(systems, subjects, data);
                 }
-                if (options.includes(Part.MOVES) && data.equals(sets.get(sets.size() - 1))) {
+                if (options.includes(Part.MOVES) && data.equals(sets.getLast())) {
                     new DataMoves(trivet, context, figures, data).run(options.warmUp());
                 }
                 if (options.includes(Part.RESTART)) {

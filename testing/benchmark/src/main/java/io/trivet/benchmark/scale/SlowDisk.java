@@ -38,7 +38,7 @@ record SlowDisk(ScaleOptions options, BenchmarkContext context, ScaleFigures fig
         LongBuffer shared = map(sharedFile);
         String library = compile("slow-disk.so", sharedFile, "-shared");
         List<String> eviction = new ArrayList<>(List.of(compile("slow-disk", sharedFile, "-pie")));
-        DataSet data = options.dataSets().get(options.dataSets().size() - 1);
+        DataSet data = options.dataSets().getLast();
         try (LocalTrivet trivet =
                 LocalTrivet.start(context, options.location().port(), WORKERS, "LD_PRELOAD=" + library)) {
             trivet.preload(data, 0);

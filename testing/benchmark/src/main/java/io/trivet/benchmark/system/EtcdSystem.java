@@ -107,7 +107,7 @@ public final class EtcdSystem extends RaftSystem implements PrefixLoad.PrefixSto
                     .map(entry -> decoded(((JsonObject) entry).getString("key")))
                     .toList();
             return new ListedKeys(
-                    keys, page.getBoolean("more", false) ? Optional.of(keys.get(keys.size() - 1)) : Optional.empty());
+                    keys, page.getBoolean("more", false) ? Optional.of(keys.getLast()) : Optional.empty());
         });
     }
 

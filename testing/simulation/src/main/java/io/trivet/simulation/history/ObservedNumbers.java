@@ -17,8 +17,8 @@ final class ObservedNumbers {
     ObservedNumbers(Collection<RecordedCall> calls) {
         for (RecordedCall call : calls) {
             if (call.action() instanceof Operation.Action.Increment increment) {
-                maxIncrease += Math.min(LARGE, Math.max(0, increment.delta()));
-                maxDecrease += Math.max(-LARGE, Math.min(0, increment.delta()));
+                maxIncrease += Math.clamp(increment.delta(), 0, LARGE);
+                maxDecrease += Math.clamp(increment.delta(), -LARGE, 0);
                 maxIncrease = Math.min(LARGE, maxIncrease);
                 maxDecrease = Math.max(-LARGE, maxDecrease);
             }

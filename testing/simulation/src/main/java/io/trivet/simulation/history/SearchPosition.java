@@ -52,7 +52,7 @@ final class SearchPosition {
     }
 
     Key key() {
-        return trail.isEmpty() ? new Key(0, 0) : trail.get(trail.size() - 1).key();
+        return trail.isEmpty() ? new Key(0, 0) : trail.getLast().key();
     }
 
     /** Whether the key can still become absent, which resets its version. */
@@ -62,7 +62,7 @@ final class SearchPosition {
 
     /** Also true before the first move. */
     boolean isAfterAnswered() {
-        return trail.isEmpty() || trail.get(trail.size() - 1).move().isAnswered();
+        return trail.isEmpty() || trail.getLast().move().isAnswered();
     }
 
     boolean wasAbsentSinceAnswered() {
@@ -111,7 +111,7 @@ final class SearchPosition {
 
     /** Reverts the last move, and returns the key of the position that it had reached. */
     Key undo() {
-        Step step = trail.remove(trail.size() - 1);
+        Step step = trail.removeLast();
         etagOrder.apply(step.before(), state, -1);
         state = step.before();
         step.move().op().ifPresent(op -> place(op, -1));

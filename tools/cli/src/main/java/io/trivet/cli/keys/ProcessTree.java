@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -66,8 +65,7 @@ final class ProcessTree {
 
     /** Children come first, because a parent such as sudo suspends itself when it sees a stopped child. */
     private void resume() {
-        List<ProcessHandle> childrenFirst = new ArrayList<>(members);
-        Collections.reverse(childrenFirst);
+        List<ProcessHandle> childrenFirst = List.copyOf(members).reversed();
         signal("CONT", childrenFirst);
     }
 

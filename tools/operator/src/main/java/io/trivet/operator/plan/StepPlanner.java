@@ -110,7 +110,7 @@ public final class StepPlanner {
     }
 
     private WorkerPod last() {
-        return pods.get(pods.size() - 1);
+        return pods.getLast();
     }
 
     /** A worker in the cluster map needs its pod until it is drained, as after a resource was created again. */

@@ -54,6 +54,6 @@ public final class ResponseTimes {
     long patienceMillis() {
         long afterFalseAlarm = falseAlarmMillis - (now() - falseAlarmAt) * FORGET_PER_SECOND / 1_000;
         long wanted = Math.max(afterFalseAlarm, (long) (3 * averageMillis));
-        return Math.max(MIN_PATIENCE_MILLIS, Math.min(MAX_PATIENCE_MILLIS, wanted));
+        return Math.clamp(wanted, MIN_PATIENCE_MILLIS, MAX_PATIENCE_MILLIS);
     }
 }

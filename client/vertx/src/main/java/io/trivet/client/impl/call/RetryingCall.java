@@ -298,7 +298,7 @@ final class RetryingCall<T> {
 
     private void abandonAll() {
         while (!open.isEmpty()) {
-            abandon(open.remove(open.size() - 1));
+            abandon(open.removeLast());
         }
     }
 

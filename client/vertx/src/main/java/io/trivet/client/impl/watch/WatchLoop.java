@@ -215,7 +215,7 @@ final class WatchLoop {
 
     /** The pause collects further changes, and spreads the lists of many clients. */
     private Future<Void> listAfterPause(Queue<Frame> frames) {
-        long millis = Math.max(MIN_PAUSE_MILLIS, Math.min(lastListMillis, MAX_RETRY_MILLIS));
+        long millis = Math.clamp(lastListMillis, MIN_PAUSE_MILLIS, MAX_RETRY_MILLIS);
         Promise<Void> paused = Promise.promise();
         client.context().setTimer(ThreadLocalRandom.current().nextLong(millis, 2 * millis), id -> paused.complete());
         return paused.future().compose(elapsed -> {

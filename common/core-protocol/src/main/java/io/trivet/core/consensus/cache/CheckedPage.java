@@ -73,7 +73,7 @@ public final class CheckedPage {
         } else if (response instanceof ReplicaResponse.RowPage page) {
             page.rows().forEach(entry -> ownRows.put(entry.key(), entry.row()));
             if (page.hasMore()) {
-                endAt(page.rows().get(page.rows().size() - 1).key());
+                endAt(page.rows().getLast().key());
             }
         }
     }

@@ -120,7 +120,7 @@ final class ScanThrottle {
     /** Allows as many pages at once as the replicas answer within the target time, at the rate just measured. */
     private static int limitAfter(long pages, long elapsedMillis) {
         long inTargetTime = pages * TARGET_PAGE_MILLIS / Math.max(1, elapsedMillis);
-        return (int) Math.max(1, Math.min(MAX_URGENT_PAGES, inTargetTime));
+        return Math.clamp(inTargetTime, 1, MAX_URGENT_PAGES);
     }
 
     /** Fails the waiting scans of ended ballots now. Their leaders cannot start a verification before that. */

@@ -71,7 +71,7 @@ public sealed interface ReplicaResponse {
         }
 
         public RowSummary last() {
-            return keys.get(keys.size() - 1);
+            return keys.getLast();
         }
     }
 

@@ -154,7 +154,7 @@ public interface ReplicaStorage {
         }
 
         public Bytes lastKey() {
-            return items.get(items.size() - 1).key();
+            return items.getLast().key();
         }
 
         /** Returns the last key if more follow. */

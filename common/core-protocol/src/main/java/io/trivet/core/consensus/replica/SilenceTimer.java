@@ -43,7 +43,7 @@ final class SilenceTimer {
     }
 
     private void awaitTick() {
-        long tickMillis = (limitMillis.getAsLong() + TICKS - 1) / TICKS;
+        long tickMillis = Math.ceilDiv(limitMillis.getAsLong(), TICKS);
         timer = scheduler.schedule(tickMillis, () -> {
             silentMillis += tickMillis;
             if (progress.getAsLong() != lastProgress) {
