@@ -16,10 +16,7 @@ public final class AtomicFiles {
     /** @param permissions apply only to a new file, in the form {@code rw-r--r--} */
     public static void replace(Path file, String text, String permissions) throws IOException {
         Path directory = file.toAbsolutePath().getParent();
-        // Java 17 cannot "create" a directory that is a symbolic link.
-        if (!Files.isDirectory(directory)) {
-            Files.createDirectories(directory);
-        }
+        Files.createDirectories(directory);
         // Only the owner can read a temporary file.
         Path temporary = Files.createTempFile(directory, ".", ".tmp");
         try {

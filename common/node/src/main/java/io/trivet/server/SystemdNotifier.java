@@ -67,7 +67,7 @@ final class SystemdNotifier {
         return null;
     }
 
-    /** Java 17 cannot send a datagram to a Unix socket. */
+    /** Java cannot send a datagram to a Unix socket. */
     private static void send(String message) throws IOException, InterruptedException {
         Process process =
                 new ProcessBuilder("systemd-notify", message).inheritIO().start();

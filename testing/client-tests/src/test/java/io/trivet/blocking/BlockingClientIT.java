@@ -41,8 +41,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(TrivetExtension.class)
@@ -310,10 +308,7 @@ class BlockingClientIT {
     }
 
     @Test
-    @EnabledForJreRange(min = JRE.JAVA_21)
     void virtualThreadsShareALock() throws Exception {
-        ExecutorService threads = (ExecutorService)
-                Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
         Callable<Object> addOne = () -> {
             try (Lease lease = trivet.lock("job", LONG).acquire(MINUTE)) {
                 long count = trivet.getJson("count", Long.class).orElse(0L);
@@ -322,7 +317,9 @@ class BlockingClientIT {
             }
         };
 
-        threads.invokeAll(Collections.nCopies(200, addOne));
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            threads.invokeAll(Collections.nCopies(200, addOne));
+        }
 
         assertEquals(Optional.of(200L), trivet.getJson("count", Long.class));
     }

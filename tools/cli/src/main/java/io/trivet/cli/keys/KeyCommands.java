@@ -15,7 +15,6 @@ import io.trivet.cli.terminal.PrintableText;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
-import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -249,8 +248,7 @@ public final class KeyCommands {
                 throw CliFailure.usage("The value is missing. Give it as an argument, with --file, or through a pipe.");
             }
             boolean piped = file == null || file.getPath().equals("-");
-            // Without the buffer, Java 17 tries to seek, which fails on a named pipe.
-            try (InputStream in = piped ? streams.input() : new BufferedInputStream(new FileInputStream(file))) {
+            try (InputStream in = piped ? streams.input() : new FileInputStream(file)) {
                 byte[] bytes = in.readNBytes((MAX_MIB << 20) + 1);
                 if (bytes.length > MAX_MIB << 20) {
                     throw new CliFailure(
