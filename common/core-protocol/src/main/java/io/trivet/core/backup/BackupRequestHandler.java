@@ -3,11 +3,10 @@ package io.trivet.core.backup;
 import io.trivet.core.Scheduler;
 import io.trivet.core.backup.BackupRequest.Step;
 import io.trivet.core.backup.BackupResponse.Status;
-import io.trivet.core.consensus.election.Proposer;
 import io.trivet.core.consensus.leader.Leader;
-import io.trivet.core.history.HistoryRules;
 import io.trivet.core.consensus.protocol.KeyInDoubtException;
 import io.trivet.core.consensus.replica.LaneReplicas;
+import io.trivet.core.history.HistoryRules;
 import io.trivet.core.limit.Limit;
 import io.trivet.core.limit.LimitName;
 import io.trivet.core.limit.LimitRegistry;
@@ -101,10 +100,8 @@ public final class BackupRequestHandler {
         return leader.cache()
                 .updateMetadata(rules::installIn)
                 .compose(chosen -> leader.cache().awaitRunningTasks())
-                .compose(finished -> {
-                    Proposer proposer = leader.leadership().proposer();
-                    return rules.hasNewRule() ? proposer.awaitPromises(proposer.replicas()) : Future.succeededFuture();
-                });
+                .compose(finished ->
+                        rules.hasNewRule() ? leader.leadership().awaitAllPromises() : Future.succeededFuture());
     }
 
     private Status start(BackupRequest request, Leader leader) {

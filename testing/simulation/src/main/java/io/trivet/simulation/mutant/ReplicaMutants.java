@@ -57,7 +57,9 @@ final class ReplicaMutants {
                     "sync-every-joiner: a joining replica may miss its epoch",
                     Scenario.UNREACHABLE_JOINING_REPLICA,
                     in("JoiningReplicaSync")
-                            .replace("proposer.awaitPromises(proposer.config().joiningReplicas())", "Future.succeededFuture()")
+                            .replace(
+                                    "proposer.awaitPromises(proposer.config().joiningReplicas())",
+                                    "Future.succeededFuture()")
                             .replace("storing.containsAll(config.joiningReplicas())", "true")),
             Mutant.of(
                     "resign-before-dropping: a replica drops its rows while it leads, and still reports its promise",

@@ -85,6 +85,11 @@ public final class Leadership {
         listener.onElected();
     }
 
+    /** Succeeds once no former leader can store a row on any replica. */
+    public Future<Void> awaitAllPromises() {
+        return proposer.awaitPromises(proposer.replicas());
+    }
+
     /** Succeeds once all running writes have ended, and a higher ballot has won. */
     public Future<Void> renewBallot() {
         return new BallotRenewal(this, ballots).renew(config());
