@@ -61,6 +61,8 @@ def test_a_later_call_resolves_an_unknown_outcome(proxied: Trivet, proxy: Proxy,
     assert db.batch().increment(key, idempotency_key=of_batch).execute().sum(key) == 2
     transaction = proxied.transaction().increment(key)
     of_transaction = key_in_doubt(transaction.commit)
+    with pytest.raises(ValueError, match="outcome is unknown"):
+        transaction.delete("another")
     assert transaction.commit().replayed
     assert db.transaction().increment(key).commit(idempotency_key=of_transaction).replayed
     assert db.increment(key) == 4

@@ -138,6 +138,7 @@ export class Transaction extends OperationBuilder<Conditions> {
   #keyInDoubt: string | undefined;
 
   protected override add(operation: Operation, options: Conditions = {}): this {
+    this.#checkChangeable();
     const { if_match, if_none_match } = args.conditionFields(options);
     super.add(operation);
     return (if_match ?? if_none_match) ? this.#require({ key: operation.key, if_match, if_none_match }) : this;
@@ -165,7 +166,14 @@ export class Transaction extends OperationBuilder<Conditions> {
     return this.#require(lease.condition);
   }
 
+  /** The cluster may not recognize a changed transaction as a retry, and would then apply it a second time. */
+  #checkChangeable(): void {
+    const rule = "You cannot change a transaction whose outcome is unknown. Commit it again, or start a new one.";
+    args.check(this.#keyInDoubt === undefined, rule);
+  }
+
   #require(condition: object): this {
+    this.#checkChangeable();
     this.#conditions.push(condition);
     return this;
   }

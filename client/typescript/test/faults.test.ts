@@ -60,6 +60,7 @@ test("applies a transaction once if you commit it again after an unknown outcome
   const { db, key } = connect(t, { urls: await proxy(t, loseThenRefuse) });
   const transaction = db.transaction().increment(key);
   await assert.rejects(transaction.commit(), OutcomeUnknownError);
+  assert.throws(() => transaction.delete("another"), /outcome is unknown/);
   assert.equal((await transaction.commit()).replayed, true);
 });
 

@@ -24,11 +24,20 @@ class TransactionBuilder(Writes[Builder, Builder, Builder]):
         self._operations: list[Operation] = []
         self._key_in_doubt: str | None = None
 
+    def _check_changeable(self) -> None:
+        # The cluster may not recognize a changed transaction as a retry, and would then apply it a second time.
+        if self._key_in_doubt:
+            raise ValueError(
+                "You cannot change a transaction whose outcome is unknown. Commit it again, or start a new one."
+            )
+
     def _require(self, **condition: object) -> Builder:
+        self._check_changeable()
         self._conditions.append(condition)
         return cast(Builder, self)
 
     def _submit(self, operation: Operation) -> Any:
+        self._check_changeable()
         if operation.idempotency_key:
             raise ValueError("A transaction has one idempotency key for all its writes. Pass it to commit.")
         is_get = operation.name == "get"

@@ -125,8 +125,8 @@ public final class BlockingTransaction {
     /**
      * Runs the transaction, with the three outcomes of a single write.
      *
-     * <p>After an {@code OutcomeUnknownException}, you can call {@code commit} again. That applies the transaction at
-     * most once. After any other outcome, a further call runs the transaction again.
+     * <p>After an {@code OutcomeUnknownException}, you can call {@code commit} again, until 30 s after the first call.
+     * That applies the transaction at most once. After any other outcome, a further call runs the transaction again.
      *
      * @throws ConditionFailedException if a condition does not hold
      */

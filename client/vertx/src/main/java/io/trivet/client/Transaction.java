@@ -72,8 +72,8 @@ public interface Transaction {
      * Runs the transaction, with the three outcomes of a single write. A condition that does not hold gives a {@link
      * ConditionFailedException}.
      *
-     * <p>After an {@code OutcomeUnknownException}, you can call {@code commit} again. That applies the transaction at
-     * most once. After any other outcome, a further call runs the transaction again.
+     * <p>After an {@code OutcomeUnknownException}, you can call {@code commit} again, until 30 s after the first call.
+     * That applies the transaction at most once. After any other outcome, a further call runs the transaction again.
      */
     default Future<TransactionResult> commit() {
         return commit(new WriteOptions());

@@ -105,6 +105,7 @@ class TransactionRetryTest extends ScriptedClientFixture {
         ScriptedNode node = node(DISCONNECT, TOO_OLD, results(true, UNKNOWN, DELETED, DELETED));
         Transaction transaction = transaction(node);
         assertThrows(OutcomeUnknownException.class, transaction.commit()::await);
+        assertThrows(IllegalStateException.class, () -> transaction.delete("another"));
 
         transaction.commit().await();
         assertEquals(1, node.distinct(HEADER).size());

@@ -42,9 +42,8 @@ final class TransactionBuilder implements Transaction {
         int nameStart = OperationJson.checked(lockKey).indexOf('/') + 1;
         OptionsCheck.require(
                 nameStart > 0 && nameStart < lockKey.length(), "lockKey", "needs a prefix and a name, as in locks/job");
-        conditions.add(JsonObject.of("lock", lockKey.substring(nameStart), "lease", leaseId.toString())
-                .put("prefix", lockKey.substring(0, nameStart)));
-        return this;
+        JsonObject held = JsonObject.of("lock", lockKey.substring(nameStart), "lease", leaseId.toString());
+        return add(conditions, held.put("prefix", lockKey.substring(0, nameStart)));
     }
 
     @Override
@@ -70,14 +69,22 @@ final class TransactionBuilder implements Transaction {
     }
 
     private Transaction require(String key, String test, Object expected) {
-        conditions.add(JsonObject.of("key", OperationJson.checked(key), test, expected));
+        return add(conditions, JsonObject.of("key", OperationJson.checked(key), test, expected));
+    }
+
+    /** The cluster may not recognize a changed transaction as a retry, and would then apply it a second time. */
+    private Transaction add(List<JsonObject> steps, JsonObject step) {
+        if (keyInDoubt != null) {
+            throw new IllegalStateException(
+                    "You cannot change a transaction whose outcome is unknown. Commit it again, or start a new one.");
+        }
+        steps.add(step);
         return this;
     }
 
     @Override
     public Transaction get(String key) {
-        operations.add(OperationJson.get(key));
-        return this;
+        return add(operations, OperationJson.get(key));
     }
 
     @Override
@@ -108,8 +115,7 @@ final class TransactionBuilder implements Transaction {
         String rule = "belongs to the whole transaction. Pass it to commit";
         OptionsCheck.require(options.getTimeout() == null, "timeout", rule);
         OptionsCheck.require(options.getIdempotencyKey() == null, "idempotencyKey", rule);
-        operations.add(OperationJson.withoutNulls(write));
-        return this;
+        return add(operations, OperationJson.withoutNulls(write));
     }
 
     private static void requireAvailable(WriteOptions options) {
