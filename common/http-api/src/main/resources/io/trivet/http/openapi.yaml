@@ -496,7 +496,7 @@ paths:
       tags: [history]
       operationId: keepHistory
       summary: Make a prefix keep a history, or change its limits
-      description: The prefix must overlap neither another rule nor a prefix that linked sites share. An existing rule keeps the limits that you omit. You can safely repeat this request.
+      description: The prefix must overlap neither another rule nor a prefix that linked sites share. An existing rule keeps the limits that you omit. A new rule needs all workers. You can safely repeat this request.
       parameters:
         - name: versions
           in: query

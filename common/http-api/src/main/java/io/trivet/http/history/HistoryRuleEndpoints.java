@@ -117,10 +117,19 @@ public record HistoryRuleEndpoints(Backend backend, Scheduler scheduler) {
                 String reason = cause == HistoryDeadline.EXCEEDED ? "The request ran out of time." : cause.getMessage();
                 return Future.failedFuture(new ProblemException(
                         ProblemType.OUTCOME_UNKNOWN,
-                        reason + " Only some keys may follow your change. Repeat the request."
-                                + " If a rule is new, first check that all workers are up."));
+                        reason + " Only some keys may follow your change. Repeat the request." + describeNew(rules)));
             });
         });
+    }
+
+    /** A new rule that is still waiting for a worker also holds up the changes of other rules. */
+    private static String describeNew(List<HistoryRule> rules) {
+        return rules.stream()
+                .filter(rule -> rule.enforcedAgeMillis() == 0)
+                .findFirst()
+                .map(rule -> " The new rule for '" + rule.prefix() + "' needs all workers. If one is down, start it"
+                        + " first, or stop that rule.")
+                .orElse("");
     }
 
     private static ProblemException refusal(String reason, String advice) {
