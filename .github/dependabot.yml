@@ -13,8 +13,6 @@ updates:
     ignore:
       - dependency-name: io.trivet:*
       # pom.xml says why these stay on their major versions.
-      - dependency-name: com.puppycrawl.tools:checkstyle
-        update-types: ["version-update:semver-major"]
       - dependency-name: io.fabric8:*
         update-types: ["version-update:semver-major"]
       - dependency-name: org.springframework*

@@ -94,10 +94,6 @@
                   <pattern>com.fasterxml.jackson</pattern>
                   <shadedPattern>io.trivet.shaded.com.fasterxml.jackson</shadedPattern>
                 </relocation>
-                <relocation>
-                  <pattern>tools.jackson</pattern>
-                  <shadedPattern>io.trivet.shaded.tools.jackson</shadedPattern>
-                </relocation>
                 <!-- Quarkus sets this property to a class for its own Vert.x. -->
                 <relocation>
                   <pattern>vertx.logger-delegate</pattern>

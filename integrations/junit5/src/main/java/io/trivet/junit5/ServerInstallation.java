@@ -129,7 +129,7 @@ record ServerInstallation(DirectoryCache cache, String classPath, PostgresBinari
                 .forEach(command::add);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-Xlog:cds*=off"));
-        command.addAll(List.of("-Dfile.encoding=UTF-8", "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir")));
+        command.add("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"));
         command.addAll(options);
         command.addAll(List.of("-cp", classPath, mainClass, argument));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);

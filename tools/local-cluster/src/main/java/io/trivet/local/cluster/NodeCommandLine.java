@@ -67,7 +67,7 @@ public record NodeCommandLine(String java, String classPath, String workerRole, 
         List<String> command = new ArrayList<>(List.of(java, marker, heap));
         command.addAll(optionsInFile());
         // The JVM ignores an incompatible archive. That only slows down the start, so hide the warning.
-        property(ARCHIVE_PROPERTY).ifPresent(option -> command.addAll(List.of(option, "-Xlog:cds*=off")));
+        property(ARCHIVE_PROPERTY).ifPresent(option -> command.addAll(List.of(option, "-Xlog:cds*=off,aot*=off")));
         property(TUNING_PROPERTY).ifPresent(options -> command.addAll(List.of(options.split("\\s+"))));
         for (String name : List.of(FILE_PROPERTY, ARCHIVE_PROPERTY, TUNING_PROPERTY)) {
             property(name).ifPresent(value -> command.add("-D" + name + "=" + value));
