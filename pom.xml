@@ -67,8 +67,8 @@
     <operator-sdk.version>5.5.0</operator-sdk.version>
     <jetcd.version>0.8.7</jetcd.version>
     <ycsb.version>0.17.0</ycsb.version>
-    <openapi-generator.version>7.29.0</openapi-generator.version>
-    <keycloak.version>26.8.4</keycloak.version>
+    <openapi-generator.version>7.27.0</openapi-generator.version>
+    <keycloak.version>26.7.3</keycloak.version>
     <playwright.version>1.66.1</playwright.version>
     <logback.version>1.6.10</logback.version>
     <micrometer.version>1.18.1</micrometer.version>
