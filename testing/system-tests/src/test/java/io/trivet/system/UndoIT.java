@@ -2,6 +2,7 @@ package io.trivet.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.fixture.TestRun;
 import io.trivet.fixture.Waits;
@@ -41,6 +42,7 @@ class UndoIT {
     private Map<String, String> environment;
     private NodeUnderTest w1;
     private NodeUnderTest consul;
+    private UnretriedCalls operator;
     private UnretriedCalls ann;
 
     @TempDir
@@ -75,10 +77,14 @@ class UndoIT {
                         Files.readString(cluster.data().resolve("token")).strip());
         String token = trivet("users add ann --cluster --role client --read app/ --write app/ann/")
                 .output();
-        ann = new UnretriedCalls(
-                fixture.loop().vertx(), HttpAccess.of(Optional.of(authority), Optional.of(token.strip())));
+        operator = callsWith(authority, environment.get("TRIVET_TOKEN"));
+        ann = callsWith(authority, token.strip());
         Waits.awaitInCluster(() -> ann.send(w1, "GET /v1/whoami").status() == 200);
         trivet("history keep app/").exits(0);
+    }
+
+    private UnretriedCalls callsWith(Path authority, String token) {
+        return new UnretriedCalls(fixture.loop().vertx(), HttpAccess.of(Optional.of(authority), Optional.of(token)));
     }
 
     private ShellRun trivet(String arguments) throws IOException {
@@ -137,13 +143,18 @@ class UndoIT {
         assertEquals(before, trivet("list app/ -o json").output());
     }
 
+    /** An existing rule can change, but a new one must wait (rule new-history-needs-all-replicas). */
     private void keepWhileANodeIsPaused() throws IOException {
         cluster.pause(List.of("w3"));
-        trivet("history keep many/").exits(0);
+        trivet("history keep app/ --versions 20").exits(0);
+        String problem = operator.expect(504, w1, "PUT /v1/history-rules?prefix=many/&timeout=5s")
+                .text();
+        assertTrue(problem.contains("The new rule for 'many/' needs all workers"), problem);
         cluster.unpause(List.of("w3"));
+        trivet("history keep many/").exits(0);
     }
 
-    /** The keys go through the node that has missed the rule. Another node is paused during the second undo. */
+    /** The keys go through the node that was paused. Another node is paused during the second undo. */
     private void reviveManyKeys() throws IOException {
         JsonArray keys = new JsonArray();
         IntStream.range(0, MANY_KEYS)
