@@ -79,7 +79,7 @@ abstract class VertxRunFixture {
                 .body();
     }
 
-    private ConditionFactory polling() {
+    ConditionFactory polling() {
         return Waits.within(LIMIT).pollInterval(Duration.ofMillis(100)).timeoutMessage(this::logs);
     }
 

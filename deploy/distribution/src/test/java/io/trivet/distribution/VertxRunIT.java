@@ -1,5 +1,6 @@
 package io.trivet.distribution;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,13 +9,17 @@ import io.trivet.local.SingleWorkerCluster;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.pgclient.PgConnection;
+import java.io.InputStream;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -39,8 +44,7 @@ class VertxRunIT extends VertxRunFixture {
                     .build();
             assertEquals(
                     i + "", own.send(increment, BodyHandlers.ofString()).body().strip());
-            watches.add(own.send(toWorker("/v1/watch").build(), BodyHandlers.ofInputStream())
-                    .statusCode());
+            watches.add(startWatch(own));
         }
 
         assertEquals(List.of(200, 200, 503, 503, 503, 503), watches);
@@ -52,6 +56,18 @@ class VertxRunIT extends VertxRunFixture {
         processes.get(1).destroy();
         assertTrue(processes.get(1).waitFor(30, TimeUnit.SECONDS), "exits on SIGTERM");
         assertFalse(log("w1").contains("ERROR"), this::logs);
+    }
+
+    /** Returns the status. A new worker can be not ready for a moment, and then refuses watches for that reason. */
+    private int startWatch(HttpClient http) {
+        HttpRequest request = toWorker("/v1/watch").build();
+        Callable<Optional<Integer>> attempt = () -> {
+            HttpResponse<InputStream> response = http.send(request, BodyHandlers.ofInputStream());
+            boolean notReady = response.statusCode() == 503
+                    && new String(response.body().readAllBytes(), UTF_8).contains("not ready");
+            return notReady ? Optional.empty() : Optional.of(response.statusCode());
+        };
+        return polling().until(attempt, Optional::isPresent).orElseThrow();
     }
 
     private HttpRequest.Builder toWorker(String path) {
