@@ -6,7 +6,7 @@
 
   <groupId>io.trivet</groupId>
   <artifactId>trivet</artifactId>
-  <version>2.0.0-SNAPSHOT</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Trivet</name>
   <description>A fault-tolerant distributed key-value store on Vert.x</description>
@@ -152,7 +152,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed timestamp makes the archives reproducible. -->
-    <project.build.outputTimestamp>2027-01-04T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-08T10:59:41Z</project.build.outputTimestamp>
   </properties>
 
   <dependencyManagement>

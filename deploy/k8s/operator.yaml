@@ -629,7 +629,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: operator
-          image: "trivet:2.0.0-SNAPSHOT"
+          image: "trivet:2.0.0"
           imagePullPolicy: IfNotPresent
           args:
             - operator
