@@ -22,7 +22,7 @@ final class DatabaseSchema {
      * A further script may add tables, functions, triggers, and columns with defaults. The previous release must still
      * work on the result, because an operator can go back to it. The {@link DatabaseEraser} can make it run twice.
      */
-    private static final List<String> SCRIPTS = List.of(script("schema.sql"));
+    static final List<String> SCRIPTS = List.of(script("schema.sql"));
 
     private static final String FIRST_ROW =
             "insert into node (timeline) values (" + PromotedDatabaseCheck.TIMELINE + ");";
