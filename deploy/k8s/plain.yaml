@@ -110,7 +110,7 @@ spec:
   template:
     metadata:
       annotations:
-        trivet.io/spec-hash: "57a82ee4-bb31-3a08-a648-805c2c597ee7"
+        trivet.io/spec-hash: "ada6d76e-f3fb-3e5d-8a5b-44132c37ffc9"
         trivet.io/zone: "default"
       labels:
         app.kubernetes.io/component: "worker"
