@@ -114,22 +114,21 @@ public record HistoryRuleEndpoints(Backend backend, Scheduler scheduler) {
                 if (cause instanceof HistoryRuleStore.ConflictException) {
                     return change(prefix, deadline, change);
                 }
-                String reason = cause == HistoryDeadline.EXCEEDED ? "The request ran out of time." : cause.getMessage();
-                return Future.failedFuture(new ProblemException(
-                        ProblemType.OUTCOME_UNKNOWN,
-                        reason + " Only some keys may follow your change. Repeat the request." + describeNew(rules)));
+                return Future.failedFuture(new ProblemException(ProblemType.OUTCOME_UNKNOWN, explain(cause, rules)));
             });
         });
     }
 
     /** A new rule that is still waiting for a worker also holds up the changes of other rules. */
-    private static String describeNew(List<HistoryRule> rules) {
+    private static String explain(Throwable cause, List<HistoryRule> rules) {
+        String reason = cause == HistoryDeadline.EXCEEDED ? "The request ran out of time." : cause.getMessage();
+        String outcome = " Only some keys may follow your change. ";
         return rules.stream()
                 .filter(rule -> rule.enforcedAgeMillis() == 0)
                 .findFirst()
-                .map(rule -> " The new rule for '" + rule.prefix() + "' needs all workers. If one is down, start it"
-                        + " first, or stop that rule.")
-                .orElse("");
+                .map(rule -> "The new rule for '" + rule.prefix() + "' needs all workers, and has not reached them."
+                        + outcome + "If a worker is down, start it, or stop that rule. Repeat the request.")
+                .orElse(reason + outcome + "Repeat the request.");
     }
 
     private static ProblemException refusal(String reason, String advice) {
