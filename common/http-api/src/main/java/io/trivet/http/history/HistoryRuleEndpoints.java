@@ -126,8 +126,9 @@ public record HistoryRuleEndpoints(Backend backend, Scheduler scheduler) {
         return rules.stream()
                 .filter(rule -> rule.enforcedAgeMillis() == 0)
                 .findFirst()
-                .map(rule -> "The new rule for '" + rule.prefix() + "' needs all workers, and has not reached them."
-                        + outcome + "If a worker is down, start it, or stop that rule. Repeat the request.")
+                .map(rule -> "The new rule for '" + rule.prefix() + "' needs all workers, and may not have reached"
+                        + " them all." + outcome + "Start any worker that is down and repeat the request, or stop that"
+                        + " rule.")
                 .orElse(reason + outcome + "Repeat the request.");
     }
 
