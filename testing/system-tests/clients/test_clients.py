@@ -88,7 +88,8 @@ def start():
 
     def start_program(language, *arguments):
         if language == "java":
-            command = ["java", "-cp", ROOT / "deploy/distribution/target/trivet/lib/*", HERE / "JavaContender.java"]
+            jar = ROOT / "deploy/distribution/target/trivet/lib/trivet.jar"
+            command = ["java", "-cp", jar, HERE / "JavaContender.java"]
         else:
             command = [*RUNTIMES[language], SCRATCH / language / f"scenarios.{SUFFIXES[language]}"]
         program = Program(*command, *arguments)
