@@ -113,6 +113,17 @@ final class TeamsParserTest {
         assertEquals(List.of("user a"), TeamsParser.parseSaved(saved).labels());
     }
 
+    /** Backups and teams files of 2.0.0 have this form, so never change the sample. */
+    @Test
+    void readsAndWritesEveryField() {
+        JsonObject sample = new JsonObject("""
+                {"users": [{"name": "shop", "role": "client", "read": ["a/"], "write": ["b/"],
+                            "common_name": "shop.example.com", "oidc_subjects": ["ann"], "oidc_groups": ["sales"]}],
+                 "quotas": [{"prefix": "b/", "size": "1GiB", "keys": 100}],
+                 "history": [{"prefix": "b/", "versions": 3, "for": "2d"}]}""");
+        assertEquals(sample.encode(), TeamsParser.parseSaved(sample).toJson().encode());
+    }
+
     @Test
     void readsWhatItPrints() {
         Teams teams = TeamsParser.parse("f", """

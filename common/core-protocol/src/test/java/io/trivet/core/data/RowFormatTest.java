@@ -16,9 +16,12 @@ import io.trivet.core.history.HistoryEntry;
 import io.trivet.core.history.HistoryRule;
 import io.trivet.core.history.HistoryRules;
 import io.trivet.core.history.VersionList;
+import io.trivet.core.undo.HistoryRuleStore;
 import io.trivet.fixture.SampleFile;
 import io.trivet.fixture.SampleFormat;
+import io.vertx.core.Future;
 import java.io.IOException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -77,6 +80,13 @@ final class RowFormatTest {
                                 PartitionMetadata.of(Optional.of(row)).historyRules())),
                 "history-rules",
                 new HistoryRules(7, List.of(rule)));
+        new HistoryRuleStore(request -> {
+                    file.addResult(
+                            "history-rules.key",
+                            HexFormat.of().formatHex(request.key().array()));
+                    return Future.failedFuture("only the key counts");
+                })
+                .read();
         file.addResult(
                 "digest.history",
                 digest(KEY, new Row(STAMP, ROW.state().withHistory(new StoredHistory(KEY, TIME))), 0));

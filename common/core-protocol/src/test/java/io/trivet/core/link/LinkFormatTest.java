@@ -3,11 +3,14 @@ package io.trivet.core.link;
 import static io.trivet.fixture.FixedValues.BALLOT;
 import static io.trivet.fixture.FixedValues.CURSOR;
 import static io.trivet.fixture.FixedValues.EU;
+import static io.trivet.fixture.FixedValues.OPERATION;
 import static io.trivet.fixture.FixedValues.PAGE;
 import static io.trivet.fixture.FixedValues.TIME;
 import static io.trivet.fixture.FixedValues.US;
 
+import io.trivet.core.data.Operation;
 import io.trivet.core.format.Format;
+import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.sharing.SiteCodec;
 import io.trivet.fixture.SampleFile;
 import io.trivet.fixture.SampleFormat;
@@ -54,6 +57,7 @@ final class LinkFormatTest {
                         Optional.of("obstacle"),
                         List.of(new SiteReport.Link(US, state, TIME - 1, Optional.of("error")))));
         file.addResult("keys-of-records", keysOfRecords());
+        file.addResult("restored-version", recordOfRestoredVersion());
         file.verify(PullResponder.Request.class, PullResponder.Response.class, LinkProgress.class, SiteReport.class);
     }
 
@@ -68,5 +72,18 @@ final class LinkFormatTest {
         records.currentRound();
         records.progress(EU, US);
         return keys;
+    }
+
+    private static List<String> recordOfRestoredVersion() {
+        List<String> keyAndValue = new ArrayList<>();
+        SiteRecords records = new SiteRecords(request -> {
+            if (request.action() instanceof Operation.Action.Put put) {
+                keyAndValue.add(HexFormat.of().formatHex(request.key().array()));
+                keyAndValue.add(put.value().text());
+            }
+            return Future.succeededFuture(new GatewayResult.Found(OPERATION, 0, Optional.empty()));
+        });
+        records.raiseRestoredVersion(12);
+        return keyAndValue;
     }
 }

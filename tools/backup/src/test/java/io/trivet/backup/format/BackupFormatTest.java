@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -16,6 +18,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
@@ -41,6 +44,26 @@ class BackupFormatTest {
                 ENTRIES.stream().map(BackupEntry::encode).toArray(),
                 entries.stream().map(BackupEntry::encode).toArray());
         assertArrayEquals(decompress(sample), decompress(file()));
+    }
+
+    /** Backups of 2.0.0 have these fields, so never change the sample. */
+    @Test
+    void readsAndWritesTheOptionalFieldsOfTheHeader() throws IOException {
+        String json = """
+                {"cluster_id":"c0ffee","moment":"2027-01-05T03:00:41.123Z","prefix":"","release":"2.0.0",\
+                "plan_version":3,"users":{"a":1},"teams":{"b":2}}""";
+        ByteArrayOutputStream sample = new ByteArrayOutputStream();
+        DataOutputStream out = new DataOutputStream(sample);
+        out.writeBytes("TRIVETBK\0\1");
+        out.writeInt(json.length());
+        out.writeBytes(json);
+        BackupHeader header = new BackupHeader("c0ffee", HEADER.moment(), "", "2.0.0", 3)
+                .with(Optional.of(JsonObject.of("a", 1)), Optional.of(JsonObject.of("b", 2)));
+
+        assertEquals(header, BackupHeader.read(new DataInputStream(new ByteArrayInputStream(sample.toByteArray()))));
+        ByteArrayOutputStream written = new ByteArrayOutputStream();
+        header.write(new DataOutputStream(written));
+        assertArrayEquals(sample.toByteArray(), written.toByteArray());
     }
 
     /** {@code BackupEndpointsTest} checks that a node sends these bytes. */
