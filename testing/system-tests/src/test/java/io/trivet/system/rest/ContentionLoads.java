@@ -38,6 +38,8 @@ final class ContentionLoads {
 
     private static void idempotencyKeys(LoadRun run) {
         List<String> keys = keys(run.prefix(), 4);
+        // Each key has more writers than it remembers writes, so it must refuse a write that many others overtake.
+        run.clients().acceptTooOldIds();
         run.clients()
                 .flood(300, () -> HttpCall.of("PUT /v1/kv/" + anyOf(keys), "x").withId(newId()));
         run.awaitSuccess(() -> HttpCall.of("PUT /v1/kv/" + keys.get(0), "x").withId(newId()));
@@ -47,15 +49,13 @@ final class ContentionLoads {
     private static void idempotencyKeysAhead(LoadRun run) {
         HttpCall write = HttpCall.of("PUT /v1/kv/" + run.prefix() + "key", "x");
         run.clients().flood(8, () -> write.withId(newId(Duration.ofSeconds(55))));
-        // These clients count their responses separately, because a 400 would fail the load.
-        try (LoadClients refused = run.cluster().newClients()) {
-            run.awaitSuccess(() -> {
-                Reply first = refused.call(write.withId(newId()));
-                long now = System.currentTimeMillis();
-                long newest = first.isOk() ? now : first.body().toJsonObject().getLong("newest_time_ms", now);
-                return write.withId(newId(Duration.ofMillis(newest - now + 2)));
-            });
-        }
+        run.clients().acceptTooOldIds();
+        run.awaitSuccess(() -> {
+            Reply first = run.clients().call(write.withId(newId()));
+            long now = System.currentTimeMillis();
+            long newest = first.isOk() ? now : first.body().toJsonObject().getLong("newest_time_ms", now);
+            return write.withId(newId(Duration.ofMillis(newest - now + 2)));
+        });
     }
 
     /** The waiters fill the lock, and all disconnect at one moment. */

@@ -36,10 +36,15 @@ final class LoadClients implements AutoCloseable {
     private final List<Integer> ports;
     private final HttpClient http;
     private final Map<Integer, Integer> statuses = new ConcurrentSkipListMap<>();
+    private volatile boolean acceptsTooOldIds;
 
     record Reply(int status, Buffer body) {
         boolean isOk() {
             return status / 100 == 2;
+        }
+
+        boolean isIdTooOld() {
+            return status == 400 && body.toString().contains("idempotency-key-too-old");
         }
 
         /** Returns the results of a batch. A refused batch has none. */
@@ -88,9 +93,14 @@ final class LoadClients implements AutoCloseable {
     private void count(HttpCall call, Reply reply) {
         if (call.path().equals("/v1/batch") && reply.isOk()) {
             reply.results().forEach(result -> statuses.merge(result.getInteger("status"), 1, Integer::sum));
-        } else {
+        } else if (!(acceptsTooOldIds && reply.isIdTooOld())) {
             statuses.merge(reply.status(), 1, Integer::sum);
         }
+    }
+
+    /** Stops counting this refusal, because its status 400 would make the load look malformed. */
+    void acceptTooOldIds() {
+        acceptsTooOldIds = true;
     }
 
     /** Counts each operation of a batch. */
