@@ -233,7 +233,7 @@ class AdminEndpointsTest {
         assertTrue(detail.startsWith("Recovering without w1, w2 can lose data"), detail);
         assertTrue(detail.contains("4 of 8 partitions may lose their latest writes"), detail);
         assertTrue(detail.contains("cluster map may lose its latest changes"), detail);
-        assertFalse(detail.contains("no surviving replica"), detail);
+        assertFalse(detail.contains("no complete replica"), detail);
         assertTrue(detail.contains("\"confirm\": \"" + ID + "\""), detail);
         assertEquals(ID, problem.getString("confirm"));
         assertTrue(detail.startsWith(problem.getString("risk") + " Nothing was changed."), detail);
@@ -245,7 +245,7 @@ class AdminEndpointsTest {
     void recoveryReportsPartitionsWithoutSurvivors() {
         String detail = recover("{\"lost\":[\"w1\",\"w2\",\"w3\"]}").json().getString("detail");
         assertTrue(detail.contains("6 of 8 partitions may lose their latest writes"), detail);
-        assertTrue(detail.contains("2 more have no surviving replica and will lose all their keys"), detail);
+        assertTrue(detail.contains("2 more have no complete replica left and can lose all their keys"), detail);
         detail = recover("{\"lost\":[\"w4\"]}").json().getString("detail");
         assertTrue(detail.contains("every partition still has a quorum"), detail);
     }

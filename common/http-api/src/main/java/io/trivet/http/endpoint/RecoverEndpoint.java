@@ -81,7 +81,7 @@ public record RecoverEndpoint(AdminEndpoints admin, ClusterInfo cluster) impleme
         String loss = "Recovering without " + workers + " can lose data: " + (withoutQuorum - withoutSurvivor) + " of "
                 + voterSets.size() + " partitions may lose their latest writes.";
         if (withoutSurvivor > 0) {
-            loss += " " + withoutSurvivor + " more have no surviving replica and will lose all their keys.";
+            loss += " " + withoutSurvivor + " more have no complete replica left and can lose all their keys.";
         }
         if (mapLosesQuorum) {
             loss += " The cluster map may lose its latest changes, such as the removal of a user.";
