@@ -158,7 +158,8 @@ returns bigint[] language sql stable as $$
     unnest(array[i.at, o.ballot, o.step, o.digest]) with ordinality as v(value, place)
 $$;
 
-create function readable(bytes bytea) returns text language plpgsql immutable strict parallel safe as $$
+-- Not "parallel safe", because before PostgreSQL 17 a parallel query cannot catch an error.
+create function readable(bytes bytea) returns text language plpgsql immutable strict as $$
 begin
   return convert_from(bytes, 'UTF8');
 exception when others then

@@ -10,8 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.TestRows;
+import io.vertx.pgclient.PgConnection;
 import io.vertx.sqlclient.Row;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -66,5 +68,17 @@ class EntriesViewTest {
         Row row = entry(tombstone("a", 1, 1));
         assertTrue(row.getBoolean("deleted"));
         assertNull(row.getOffsetDateTime("expires_at"));
+    }
+
+    /** PostgreSQL scans a large table in parallel, and before version 17 a function cannot catch an error then. */
+    @Test
+    void worksWhenPostgresPrefersParallelScans() {
+        await(store.commit(write(4, entryOf("a", "text"))));
+        PgConnection session = database.session(
+                Map.of("parallel_setup_cost", "0", "parallel_tuple_cost", "0", "min_parallel_table_scan_size", "0"));
+        assertEquals(
+                1,
+                database.sql(session, "select key from entries where value = 'text'")
+                        .size());
     }
 }
