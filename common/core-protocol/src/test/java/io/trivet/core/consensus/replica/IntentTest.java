@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.consensus.key.ChosenRow;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationOutcome;
@@ -164,6 +165,26 @@ class IntentTest {
 
         cluster.scheduler.advance(
                 2 * PATIENCE_MILLIS + leader().leadership().timeLimits().backgroundMillis());
+        assertInstanceOf(Observed.class, claim("more", put(mebibyte)));
+    }
+
+    /** The leader believes that its replica lacks these rows, so it cannot evict them before a repair. */
+    @Test
+    void aLeaderRepairsItsReplicaToMakeRoomForLargeIntents() {
+        long passMillis = 2 * ConsensusSettings.DEFAULT.times().maintenance().intervalMillis();
+        // A new leader stores all its rows anyway, before it first compares the replicas.
+        send(put("first"));
+        cluster.scheduler.advance(3 * passMillis);
+        String mebibyte = "v".repeat(1 << 20);
+        long limit = ConsensusSettings.DEFAULT.limits().cache().laneBytes() >> 20;
+        for (int i = 0; i <= limit; i++) {
+            send("large" + i, put(mebibyte));
+            ChosenRow chosen = leader().cache().get(Bytes.utf8("large" + i)).chosenRow();
+            chosen.restore(chosen.row(), false);
+        }
+        assertEquals(OperationOutcome.Rejected.overloaded(LimitName.CACHED_VALUES), claim("more", put(mebibyte)));
+
+        cluster.scheduler.advance(passMillis);
         assertInstanceOf(Observed.class, claim("more", put(mebibyte)));
     }
 
