@@ -142,7 +142,11 @@ final class ReplicaComparison {
     /** Compares the pages as far as all of them reach. Returns the key at which the next pages start. */
     private Future<Optional<Bytes>> compare(List<KeyPage> pages) {
         Optional<Bytes> last = KeyPage.commonEnd(pages);
-        return FutureSequence.forEachInBatches(differingKeys(pages, last, distrustedEpoch), onDifference)
+        List<Bytes> keys = differingKeys(pages, last, distrustedEpoch);
+        return FutureSequence.forEachInBatches(keys, onDifference)
+                .onFailure(leadership::reportIfBug)
+                // Many large rows at once can overflow the send queue of a replica in every attempt, but one fits.
+                .recover(cause -> FutureSequence.forEach(keys, onDifference))
                 .map(last.map(Bytes::successor));
     }
 
