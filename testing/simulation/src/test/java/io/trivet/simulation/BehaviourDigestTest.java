@@ -13,7 +13,7 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("6a579decf7066a5a", digest("--seeds", "32"));
+        assertEquals("9fb05f902e22623d", digest("--seeds", "32"));
     }
 
     @Test

@@ -93,7 +93,7 @@ class AntiEntropyScenarioTest {
         assertTrue(cluster.worker(C).storedRow("missed").isPresent());
     }
 
-    /** A real leader does not resend a read that is in flight, so the responses to its repeats are dropped too. */
+    /** Lets one row pass in each millisecond. A dropped row stays lost, because real leaders resend reads too late. */
     private static void dropSimultaneousRowsOfC(ScriptedCluster cluster) {
         Set<Long> busyMillis = new TreeSet<>();
         Set<ReplicaRequest<?>> lost = Collections.newSetFromMap(new IdentityHashMap<>());
