@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("adc3a8de780e84fe", digest("--seeds", "32"));
+        assertEquals("9fb05f902e22623d", digest("--seeds", "32"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("5f247995f04ebd15", digest("--seeds", "10", "--watch"));
+        assertEquals("f58d153ab7f8adf2", digest("--seeds", "10", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("29dc746474e6404d", digest("--seeds", "5", "--transactions"));
+        assertEquals("f8a8400f03114493", digest("--seeds", "5", "--transactions"));
     }
 }

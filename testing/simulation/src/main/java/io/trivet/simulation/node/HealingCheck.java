@@ -1,5 +1,6 @@
 package io.trivet.simulation.node;
 
+import io.trivet.core.data.Row;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.trivet.core.topology.WorkerInfo;
@@ -9,6 +10,7 @@ import io.trivet.simulation.workload.WorkerRows;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Finds what a cluster of real nodes has not healed yet. It only looks, and never helps. */
@@ -97,10 +99,14 @@ record HealingCheck(NodeCluster cluster) {
     }
 
     Optional<String> differingReplicas() {
+        return differingReplicas(row -> true);
+    }
+
+    Optional<String> differingReplicas(Predicate<Row> isCompared) {
         List<WorkerRows> workers = cluster.workers().stream().map(SimNode::rows).toList();
         ClusterMap map = cluster.map();
         return IntStream.range(0, map.partitions().size())
-                .mapToObj(partition -> WorkerRows.findDifference(partition, map.config(partition), workers))
+                .mapToObj(partition -> WorkerRows.findDifference(partition, map.config(partition), workers, isCompared))
                 .flatMap(Optional::stream)
                 .findFirst();
     }

@@ -4,6 +4,7 @@ import io.trivet.core.backup.BackupSettings;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.Operation.Action;
+import io.trivet.core.limit.LimitName;
 import io.trivet.core.listing.ClusterKeyListing;
 import io.trivet.core.listing.KeyListing;
 import io.trivet.core.routing.GatewayRequest;
@@ -50,10 +51,17 @@ record SimCalls(NodeCluster cluster, SeededRandom random) {
 
     Future<KeyListing.Page> list(SimNode gateway, Bytes prefix, boolean snapshot, int timeoutMillis) {
         KeyListing.Query query = new KeyListing.Query(
-                KeySpan.of(prefix, Bytes.EMPTY), Bursts.KEYS, true, 1 << 20, snapshot, timeoutMillis);
+                KeySpan.of(prefix, Bytes.EMPTY), pageKeys(), true, 1 << 20, snapshot, timeoutMillis);
         KeyListing listing = new ClusterKeyListing(
                 gateway.listingTransport(), gateway.time(), new LeaderSearch(gateway.gateway()), random::nextLong);
         return onLoopOf(gateway, () -> listing.page(query));
+    }
+
+    /** A page must fit into the memory of a node, as it always does with the real limits. */
+    private int pageKeys() {
+        SmallLimits limits = cluster.settings().smallLimits();
+        long memory = limits.ceilings().getOrDefault(LimitName.MEMORY, Long.MAX_VALUE);
+        return (int) Math.min(Bursts.KEYS, memory / 2 / limits.valueBytes());
     }
 
     Future<?> backUp(SimNode gateway) {

@@ -19,6 +19,7 @@ public final class Simulation {
     private static final int BOOTSTRAP_LIMIT_MILLIS = 20_000;
     private static final int SETTLE_MILLIS = 700;
     private static final int MAX_RUN_MILLIS = 120_000;
+    private static final int SCRUB_MILLIS = 120_000;
     private static final int SEEDS_PER_SLOW_RUN = 16;
 
     private static final int SEEDS_PER_DAMAGED_RUN = 4;
@@ -113,14 +114,21 @@ public final class Simulation {
     }
 
     private Optional<String> checkReplicasConverge() {
-        return awaitEnd(
-                () -> new HealingCheck(cluster).differingReplicas().map(rows -> "replicas did not converge: " + rows));
+        HealingCheck healing = new HealingCheck(cluster);
+        Supplier<Optional<String>> problem =
+                () -> healing.differingReplicas().map(rows -> "replicas did not converge: " + rows);
+        if (awaitEnd(problem).isPresent()
+                && healing.differingReplicas(row -> !row.isTombstone()).isEmpty()) {
+            // A replica that has missed a purge keeps its tombstone until the scrub finds it.
+            cluster.await(SCRUB_MILLIS, () -> problem.get().isEmpty());
+        }
+        return cluster.invariants().violation().or(problem);
     }
 
     /** Only the scrub finds some damage, and it rests for seconds between two pages. */
     private Optional<String> awaitEnd(Supplier<Optional<String>> problem) {
         cluster.await(
-                cluster.invariants().damage().isAllRepaired() ? 20_000 : 120_000,
+                cluster.invariants().damage().isAllRepaired() ? 20_000 : SCRUB_MILLIS,
                 () -> problem.get().isEmpty());
         return cluster.invariants().violation().or(problem);
     }

@@ -11,7 +11,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.core.consensus.protocol.ConsensusSettings.Cooldown;
 import io.trivet.core.consensus.protocol.ConsensusSettings.Maintenance;
 import io.trivet.core.consensus.protocol.ReplicaRequest;
+import io.trivet.core.consensus.protocol.ReplicaResponse;
 import io.trivet.core.topology.WorkerSet;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -63,6 +66,44 @@ class AntiEntropyScenarioTest {
         isolateC(cluster, false);
         cluster.run(1_000);
         assertTrue(compared.contains(C));
+    }
+
+    /** Only C lists the first keys as unsettled, so each comparison names them again, although they are equal. */
+    @Test
+    void aComparisonEndsAlthoughTheReplicaCanSendOnlyOneRowAtATime() {
+        ScriptedCluster cluster = new ScriptedCluster(
+                new Maintenance(ScriptedCluster.MAINTENANCE_PAUSE_MILLIS, 0, NEVER_AGAIN, NEVER_AGAIN));
+        cluster.leadAndPut(A, "settled", "v");
+        cluster.run(1_000);
+        int keys = 20;
+        cluster.drop(message -> message.to() == C
+                && message.request() instanceof ReplicaRequest.Settle settle
+                && settle.position() >= keys);
+        for (int i = 0; i < keys; i++) {
+            cluster.worker(A).put("k" + i, "v");
+        }
+        cluster.run(5_000);
+        isolateC(cluster, true);
+        cluster.leadAndPut(A, "missed", "v");
+        cluster.worker(A).restart();
+        cluster.lead(A);
+
+        dropSimultaneousRowsOfC(cluster);
+        cluster.run(10_000);
+        assertTrue(cluster.worker(C).storedRow("missed").isPresent());
+    }
+
+    /** Lets one row pass in each millisecond. A dropped row stays lost, because real leaders resend reads too late. */
+    private static void dropSimultaneousRowsOfC(ScriptedCluster cluster) {
+        Set<Long> busyMillis = new TreeSet<>();
+        Set<ReplicaRequest<?>> lost = Collections.newSetFromMap(new IdentityHashMap<>());
+        cluster.drop(message -> {
+            boolean hasRows = message.from() == C && message.isResponse(ReplicaResponse.Rows.class);
+            if (hasRows && !busyMillis.add(cluster.time().now())) {
+                lost.add(message.request());
+            }
+            return hasRows && lost.contains(message.request());
+        });
     }
 
     /** C's late answer removes the missed write, so no repair is left that could end the state. */

@@ -40,6 +40,7 @@ final class ReplicaComparison {
     private final Function<Bytes, Future<Void>> onDifference;
     private OptionalInt distrustedEpoch = OptionalInt.empty();
     private long scanMillis;
+    private Future<Void> lastRetry = Future.succeededFuture();
 
     ReplicaComparison(
             Leadership leadership,
@@ -60,7 +61,7 @@ final class ReplicaComparison {
         return this;
     }
 
-    /** Stops at the first failure. */
+    /** Stops if a page fails, or if a key fails twice. */
     Future<Void> run() {
         return FutureSequence.repeat(
                 Bytes.EMPTY,
@@ -142,8 +143,17 @@ final class ReplicaComparison {
     /** Compares the pages as far as all of them reach. Returns the key at which the next pages start. */
     private Future<Optional<Bytes>> compare(List<KeyPage> pages) {
         Optional<Bytes> last = KeyPage.commonEnd(pages);
-        return FutureSequence.forEachInBatches(differingKeys(pages, last, distrustedEpoch), onDifference)
+        return FutureSequence.forEachInBatches(differingKeys(pages, last, distrustedEpoch), this::passOn)
                 .map(last.map(Bytes::successor));
+    }
+
+    /** Many large rows can overflow a replica's send queue in every attempt, so failed keys are retried one by one. */
+    private Future<Void> passOn(Bytes key) {
+        return onDifference.apply(key).onFailure(leadership::reportIfBug).recover(cause -> {
+            lastRetry = lastRetry.compose(
+                    done -> proposer.hasEnded() ? Future.failedFuture(cause) : onDifference.apply(key));
+            return lastRetry;
+        });
     }
 
     static List<Bytes> differingKeys(List<KeyPage> pages, Optional<Bytes> last, OptionalInt distrustedEpoch) {
