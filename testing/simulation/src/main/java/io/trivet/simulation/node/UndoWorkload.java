@@ -18,6 +18,7 @@ final class UndoWorkload {
     private final BackupSettings settings;
     private final int versions;
     private final long ageMillis;
+    private boolean stopped;
 
     UndoWorkload(NodeCluster cluster, SeededRandom random) {
         this.cluster = cluster;
@@ -31,7 +32,7 @@ final class UndoWorkload {
     void start() {
         cluster.time()
                 .schedule(random.below(MAX_INTERVAL_MILLIS * cluster.profile().slowdown()), () -> {
-                    if (!cluster.versions().isEnforced()) {
+                    if (!stopped && !cluster.versions().isEnforced()) {
                         SimNode gateway = cluster.pickGateway(random);
                         if (gateway.process().hasMap()) {
                             keep(gateway);
@@ -39,6 +40,11 @@ final class UndoWorkload {
                         start();
                     }
                 });
+    }
+
+    /** A new rule needs all replicas, so the operator would try for ever if nobody replaces a lost one. */
+    void stop() {
+        stopped = true;
     }
 
     private void keep(SimNode gateway) {

@@ -16,6 +16,7 @@ final class Workloads {
     private final BackupWorkload backups;
     private final SeededRandom burstRandom;
     private final Bursts bursts;
+    private Optional<UndoWorkload> undo = Optional.empty();
 
     Workloads(NodeCluster cluster, SeededRandom random, RunOptions options, SeededRandom burstRandom) {
         this.cluster = cluster;
@@ -37,7 +38,8 @@ final class Workloads {
             backups.start(cluster);
         }
         if (options.undo()) {
-            new UndoWorkload(cluster, random.fork()).start();
+            undo = Optional.of(new UndoWorkload(cluster, random.fork()));
+            undo.get().start();
         }
     }
 
@@ -96,6 +98,7 @@ final class Workloads {
     /** Call this last. */
     Optional<String> checkRest(NodeNemesis nemesis) {
         watchers.stop();
+        undo.ifPresent(UndoWorkload::stop);
         return new AfterLoadCheck(cluster, burstRandom, bursts, nemesis).run(options.backedUp());
     }
 }
