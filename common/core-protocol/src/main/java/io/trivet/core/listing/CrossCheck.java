@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Asks each lane once for its keys, and checks the answers against each other. The other replicas' promises confirm the
@@ -150,6 +151,10 @@ final class CrossCheck {
             }
         };
         return waited.future().andThen(any -> timer.cancel()).compose(any -> {
+            if (attempt > 1) {
+                // The other replicas have had their turn. A search finds a newer leader sooner than a silent witness.
+                openProofs().filter(ListProof::isContested).forEach(ListProof::withdraw);
+            }
             Map<Lane, List<Integer>> open = openPartitions();
             if (open.isEmpty() || attempt == MAX_ATTEMPTS || scheduler.nowMillis() >= step.deadline()) {
                 return withdrawOpenPartitions();
@@ -162,8 +167,12 @@ final class CrossCheck {
     }
 
     private Future<Void> withdrawOpenPartitions() {
-        openPartitions().values().forEach(open -> open.forEach(partition -> proofs[partition].withdraw()));
+        openProofs().forEach(ListProof::withdraw);
         return Future.succeededFuture();
+    }
+
+    private Stream<ListProof> openProofs() {
+        return openPartitions().values().stream().flatMap(List::stream).map(partition -> proofs[partition]);
     }
 
     private boolean isHopeless() {

@@ -70,6 +70,11 @@ final class ListProof {
         return worker == leader.worker();
     }
 
+    /** Whether a replica has promised a higher ballot, so that the listed leader may have been replaced. */
+    boolean isContested() {
+        return votes.stream().map(Vote::promise).anyMatch(promise -> promise.isAbove(ballot));
+    }
+
     boolean needsWitness() {
         return needsWitness;
     }

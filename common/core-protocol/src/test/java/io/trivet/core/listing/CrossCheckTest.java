@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which requests a list takes. The simulation tests that their answers reveal stale leaders and damage. */
 class CrossCheckTest {
@@ -162,11 +164,13 @@ class CrossCheckTest {
     }
 
     /** A candidate has got one promise, and has stopped. Nothing else happens in that partition. */
-    @Test
-    void aSnapshotFindsALeaderThatNoQuorumConfirms() {
-        Ballot higher = Ballot.of(1, 100, 2);
-        cluster.lane(1).handle(new ReplicaRequest.Prepare(0, higher, 7, cluster.map.config(0)));
-        cluster.isLost = message -> message.to() == 2
+    @ParameterizedTest
+    @CsvSource({"1, 2, false", "2, 1, false", "1, 2, true", "2, 1, true"})
+    void findsALeaderThatNoQuorumConfirms(int promiser, int silent, boolean snapshot) {
+        Ballot higher = Ballot.of(1, 100, silent);
+        cluster.lane(promiser).handle(new ReplicaRequest.Prepare(0, higher, 7, cluster.map.config(0)));
+        cluster.stallMillis = 1;
+        cluster.isLost = message -> message.to() == silent
                 && message.request() instanceof LaneQuery query
                 && query.partitions().isEmpty();
         String group = IntStream.range(0, 1_000)
@@ -175,9 +179,8 @@ class CrossCheckTest {
                 .findFirst()
                 .orElseThrow();
 
-        Future<Page> page =
-                cluster.start(new Query(KeySpan.of(Bytes.utf8(group), Bytes.EMPTY), 9, true, 1 << 20, true, 30_000));
-        cluster.scheduler.advance(10_000);
+        Future<Page> page = cluster.start(query(group, snapshot));
+        cluster.scheduler.advance(500);
         assertTrue(page.succeeded(), page::toString);
     }
 
