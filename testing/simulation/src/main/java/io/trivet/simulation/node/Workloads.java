@@ -71,7 +71,8 @@ final class Workloads {
         if (!options.backedUp()) {
             return Optional.empty();
         }
-        cluster.await(120_000, backups::isDone);
+        // After a long outage, a backup copies thousands of keys one by one, and may have to wait for earlier ones.
+        cluster.await(cluster.profile().hasRealLimits() ? 600_000 : 120_000, backups::isDone);
         return cluster.invariants()
                 .violation()
                 .or(() ->
