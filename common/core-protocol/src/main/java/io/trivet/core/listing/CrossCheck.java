@@ -151,8 +151,8 @@ final class CrossCheck {
             }
         };
         return waited.future().andThen(any -> timer.cancel()).compose(any -> {
-            if (attempt > 1) {
-                // The other replicas have had their turn. A search finds a newer leader sooner than a silent witness.
+            if (attempt == MAX_ATTEMPTS - 1) {
+                // The last attempt could wait until the deadline, and leave no time to search for a newer leader.
                 openProofs().filter(ListProof::isContested).forEach(ListProof::withdraw);
             }
             Map<Lane, List<Integer>> open = openPartitions();

@@ -14,6 +14,7 @@ import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation;
 import io.trivet.core.listing.KeyListing.Page;
 import io.trivet.core.listing.KeyListing.Query;
+import io.trivet.core.listing.ListingCluster.Message;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -163,16 +164,33 @@ class CrossCheckTest {
                 cluster.answers.stream().allMatch(page -> page.led().readKeys().isEmpty()));
     }
 
-    /** A candidate has got one promise, and has stopped. Nothing else happens in that partition. */
     @ParameterizedTest
     @CsvSource({"1, 2, false", "2, 1, false", "1, 2, true", "2, 1, true"})
     void findsALeaderThatNoQuorumConfirms(int promiser, int silent, boolean snapshot) {
-        Ballot higher = Ballot.of(1, 100, silent);
-        cluster.lane(promiser).handle(new ReplicaRequest.Prepare(0, higher, 7, cluster.map.config(0)));
-        cluster.stallMillis = 1;
-        cluster.isLost = message -> message.to() == silent
+        cluster.isLost = message -> asksWitness(message, silent);
+        listAfterUnfinishedElection(promiser, snapshot);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 2, false", "2, 1, false", "1, 2, true", "2, 1, true"})
+    void waitsForTheSlowWitnessThatConfirmsALeader(int promiser, int slow, boolean snapshot) {
+        cluster.delayMillis = message -> asksWitness(message, slow) ? 1_000 : 1;
+        // The leader never hears of the higher promise, so a search changes nothing.
+        cluster.isLost = message -> message.to() == promiser && message.request() instanceof ReplicaRequest;
+        listAfterUnfinishedElection(promiser, snapshot);
+    }
+
+    private static boolean asksWitness(Message message, int worker) {
+        return message.to() == worker
                 && message.request() instanceof LaneQuery query
                 && query.partitions().isEmpty();
+    }
+
+    /** A candidate has got one promise, and has stopped. Nothing else happens in that partition. */
+    private void listAfterUnfinishedElection(int promiser, boolean snapshot) {
+        Ballot higher = Ballot.of(1, 100, 3 - promiser);
+        cluster.lane(promiser).handle(new ReplicaRequest.Prepare(0, higher, 7, cluster.map.config(0)));
+        cluster.stallMillis = 1;
         String group = IntStream.range(0, 1_000)
                 .mapToObj(i -> "@" + i + "/")
                 .filter(name -> cluster.map.partitionOf(Bytes.utf8(name).array()) == 0)
@@ -180,7 +198,7 @@ class CrossCheckTest {
                 .orElseThrow();
 
         Future<Page> page = cluster.start(query(group, snapshot));
-        cluster.scheduler.advance(500);
+        cluster.scheduler.advance(2_500);
         assertTrue(page.succeeded(), page::toString);
     }
 

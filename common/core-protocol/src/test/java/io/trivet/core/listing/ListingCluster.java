@@ -48,6 +48,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /** A gateway and some workers in memory. Partition p has its leader on worker p, and replicas on the next two. */
@@ -72,6 +73,7 @@ final class ListingCluster implements ListingTransport, WorkerClient {
     int hits;
 
     Predicate<Message> isLost = message -> false;
+    ToLongFunction<Message> delayMillis = message -> 0;
     List<QuotaStatus> quotas = List.of();
 
     /** Decides for each query of a quota's count whether the worker loses its database. */
@@ -198,7 +200,7 @@ final class ListingCluster implements ListingTransport, WorkerClient {
         messages.add(message);
         return isLost.test(message)
                 ? Promise.<T>promise().future()
-                : scheduler.delay(0).compose(arrived -> handler.get());
+                : scheduler.delay(delayMillis.applyAsLong(message)).compose(arrived -> handler.get());
     }
 
     int leaderOf(String key) {

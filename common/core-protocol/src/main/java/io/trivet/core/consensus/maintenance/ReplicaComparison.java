@@ -147,7 +147,7 @@ final class ReplicaComparison {
                 .map(last.map(Bytes::successor));
     }
 
-    /** Many large rows can overflow a replica's send queue in every attempt, so failed keys are retried one by one. */
+    /** Concurrent reads of large rows can overflow a replica's send queue, so failed keys are retried one by one. */
     private Future<Void> passOn(Bytes key) {
         return onDifference.apply(key).onFailure(leadership::reportIfBug).recover(cause -> {
             lastRetry = lastRetry.compose(
