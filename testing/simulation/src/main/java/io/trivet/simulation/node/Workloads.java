@@ -56,14 +56,19 @@ final class Workloads {
 
     /** A lost request keeps its place until its timeout, so a few of them can fill a small limit for that long. */
     void awaitLostRequests() {
-        if (cluster.settings().smallLimits().ceilings().containsKey(LimitName.RPC_ADDRESS_REQUESTS)) {
+        if (isLowered(LimitName.RPC_ADDRESS_REQUESTS)) {
             cluster.runUntil(cluster.time().now() + LOST_REQUEST_MILLIS, () -> false);
         }
     }
 
+    private boolean isLowered(LimitName limit) {
+        return cluster.settings().smallLimits().ceilings().containsKey(limit);
+    }
+
     /** Call this after the faults. */
     Optional<String> check() {
-        cluster.await(20_000, watchers::isDone);
+        // With fewer polls than gateways, a watcher may have to try several gateways before one is served.
+        cluster.await(isLowered(LimitName.WATCH_POLLS) ? 120_000 : 20_000, watchers::isDone);
         return cluster.invariants().violation().or(watchers::difference).or(this::checkBackupCompletes);
     }
 
