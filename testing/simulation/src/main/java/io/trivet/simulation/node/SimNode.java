@@ -17,6 +17,7 @@ import io.trivet.simulation.workload.CheckingListener;
 import io.trivet.simulation.workload.ClientGateway;
 import io.trivet.simulation.workload.WorkerRows;
 import io.trivet.simulation.world.SimDatabase;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -29,13 +30,13 @@ public final class SimNode implements ClientGateway {
     private final String name;
     private final Configuration configuration;
     private final SimWallClock clock;
+    private final List<SimNodeProcess> replacedProcesses = new ArrayList<>();
     private Optional<SimDatabase> database = Optional.empty();
     private SimNodeProcess process;
     private Runnable onStart = () -> {};
     private Release release = UpgradeWorkload.PREVIOUS;
     private boolean hadNextRelease;
     private boolean restored;
-    private boolean hadTwoProcesses;
     private boolean damaged;
     private boolean crashesBeforeSettingAside;
     private boolean keepsDamagedDatabase;
@@ -87,7 +88,7 @@ public final class SimNode implements ClientGateway {
     /** The first process keeps running until it notices that it was replaced. */
     void startSecondProcess() {
         if (time().isAlive() && database.isPresent() && !locksDatabase()) {
-            hadTwoProcesses = true;
+            replacedProcesses.add(process);
             start();
         }
     }
@@ -131,7 +132,7 @@ public final class SimNode implements ClientGateway {
             replaceDisk();
         } else if (damaged || keepsDamagedDatabase && code == ProcessExit.RESTART) {
             damaged = false;
-        } else if (!hadTwoProcesses || !reason.contains(RestoredDatabaseCheck.SECOND_PROCESS)) {
+        } else if (replacedProcesses.isEmpty() || !reason.contains(RestoredDatabaseCheck.SECOND_PROCESS)) {
             cluster.invariants().report(name + " has exited with code " + code + ": " + reason);
         }
     }
@@ -175,6 +176,8 @@ public final class SimNode implements ClientGateway {
     }
 
     void replaceDisk() {
+        // No later process would fence these, so they would serve from the old disk for ever.
+        replacedProcesses.stream().filter(old -> old.time().isAlive()).forEach(SimNodeProcess::kill);
         SimDatabase empty = new SimDatabase(cluster.time(), new UUID(random.nextLong(), random.nextLong()));
         empty.onCommit((write, result) -> onCommit(empty, write, result));
         empty.onSettle(partition -> cluster.invariants().onSettled(numberOf(empty), partition, empty.rows()));
