@@ -1,5 +1,6 @@
 package io.trivet.simulation.node;
 
+import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.planning.AdminCommand;
 import io.trivet.core.topology.WorkerSet;
 import io.trivet.fixture.VirtualTime;
@@ -16,6 +17,10 @@ import java.util.stream.IntStream;
 public final class HealingSimulation {
     /** A cluster may wait for the default of {@code REPLACE_AFTER}, which is half of this. */
     private static final long HEALING_LIMIT_MILLIS = 600_000;
+
+    /** Only the scrub finds some damage, and it rests this long after a slow page. */
+    private static final long SCRUB_PAUSE_MILLIS =
+            ConsensusSettings.DEFAULT.times().maintenance().scrubs().maxMillis();
 
     /** A known limit: a process counts as slow only after this time, so it can fail requests until then (seed 619). */
     private static final long WARM_UP_MILLIS = 30_000;
@@ -247,8 +252,8 @@ public final class HealingSimulation {
 
     private void awaitHealing() {
         HealingCheck check = new HealingCheck(cluster);
-        cluster.await(
-                HEALING_LIMIT_MILLIS, () -> nemesis.isQuiet() && check.problem().isEmpty());
+        long limitMillis = HEALING_LIMIT_MILLIS + (cluster.counters().damagedRows > 0 ? SCRUB_PAUSE_MILLIS : 0);
+        cluster.await(limitMillis, () -> nemesis.isQuiet() && check.problem().isEmpty());
         check.problem()
                 .ifPresent(problem -> cluster.invariants().report("stuck: " + problem + ": " + cluster.describe()));
     }
