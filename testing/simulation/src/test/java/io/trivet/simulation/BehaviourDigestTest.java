@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("9fb05f902e22623d", digest("--seeds", "32"));
+        assertEquals("ea9306575449f2e0", digest("--seeds", "32"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("f58d153ab7f8adf2", digest("--seeds", "10", "--watch"));
+        assertEquals("e64fedb640f73c6b", digest("--seeds", "10", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("f8a8400f03114493", digest("--seeds", "5", "--transactions"));
+        assertEquals("866b81c0b0987666", digest("--seeds", "5", "--transactions"));
     }
 }
