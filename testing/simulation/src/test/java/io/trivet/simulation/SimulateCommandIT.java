@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,16 +56,26 @@ final class SimulateCommandIT {
 
     @Test
     void replaysAViolationWithAFilteredTrace() {
-        // This bug shows late in a run, so the log of the nodes' start is only a small part of the trace.
+        // This bug shows late in a run, when the leaders have learned several keys.
         String mutant = "finish-every-write: a restamp is abandoned halfway";
         run("--mutant", mutant, "--from", "1");
         String seed = lines().get(0).replaceAll("caught after +(\\d+) seeds.*", "$1");
         assertEquals(1, run("--seed", seed, "--mutant", mutant));
         assertTrue(lastLine().startsWith("violation: invariant "), lastLine());
-        List<String> filtered = lines();
+        assertEquals(keysAfter("knows"), keysAfter("learns"));
+        assertTrue(lines().stream().anyMatch(line -> line.contains(" leads p")), out::toString);
+
         assertEquals(1, run("--seed", seed, "--mutant", mutant, "--all"));
-        assertTrue(filtered.size() < lines().size() / 2, () -> filtered.size() + " of " + lines().size() + " lines");
-        assertTrue(filtered.stream().anyMatch(line -> line.contains(" leads p")), filtered::toString);
+        assertTrue(keysAfter("learns").size() > 1, out::toString);
+    }
+
+    /** Returns the clients' keys that follow this word in the output. */
+    private Set<String> keysAfter(String word) {
+        return Pattern.compile(word + " p\\d+/(k\\S+)")
+                .matcher(out.toString())
+                .results()
+                .map(match -> match.group(1))
+                .collect(Collectors.toSet());
     }
 
     @Test
