@@ -45,7 +45,7 @@ jobs:
           node-version: 26
       # .ci/run installs Debian packages only as root. It gets its other programs with micromamba.
       - if: matrix.steps == 'other-slow'
-        run: sudo apt-get update && sudo apt-get install -y prometheus pgbouncer nginx
+        run: sudo apt-get update && sudo apt-get install -y prometheus pgbouncer nginx wrk
       - if: contains(matrix.steps, 'consul')
         run: sudo apt-get update && sudo apt-get install -y haproxy patroni postgresql python3-consul
       - uses: mamba-org/setup-micromamba@v2
