@@ -54,6 +54,7 @@
 
   <!-- All versions are defined here. -->
   <properties>
+    <!-- This is not the newest, because vertx-pg-client 5.2.4 and vertx-sql-client-codec 5.2.5 cannot be downloaded. -->
     <vertx.version>5.2.3</vertx.version>
     <!-- These two are not available in the version above: the base of jetcd (benchmark only), and "vertx run". -->
     <vertx-grpc.version>5.2.4</vertx-grpc.version>
@@ -65,6 +66,7 @@
     <!-- The Operator SDK does not support version 8 yet. -->
     <fabric8.version>7.9.1</fabric8.version>
     <operator-sdk.version>5.5.0</operator-sdk.version>
+    <!-- jetcd 0.8.8 needs a class of Vert.x 4. Only a run of the benchmark against etcd would show that. -->
     <jetcd.version>0.8.7</jetcd.version>
     <ycsb.version>0.17.0</ycsb.version>
     <openapi-generator.version>7.27.0</openapi-generator.version>
@@ -72,7 +74,7 @@
     <playwright.version>1.66.1</playwright.version>
     <logback.version>1.6.10</logback.version>
     <micrometer.version>1.18.1</micrometer.version>
-    <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
+    <nimbus-jose-jwt.version>11.0</nimbus-jose-jwt.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -83,7 +85,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <jspecify.version>1.0.1</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
-    <shedlock.version>7.12.0</shedlock.version>
+    <shedlock.version>7.13.0</shedlock.version>
     <!-- These two only run the test suites of ShedLock and Vert.x. -->
     <shedlock-test-support.version>6.6.1</shedlock-test-support.version>
     <junit4.version>4.13.2</junit4.version>

@@ -17,6 +17,9 @@ updates:
         update-types: ["version-update:semver-major"]
       - dependency-name: org.springframework*
         update-types: ["version-update:semver-major"]
+      # pom.xml says why this release is skipped.
+      - dependency-name: io.etcd:*
+        versions: ["0.8.8"]
       # Another major version of PostgreSQL cannot open an existing DATA_DIR.
       - dependency-name: io.zonky.test.postgres:*
         update-types: ["version-update:semver-major"]
