@@ -139,6 +139,8 @@ class MonitoringIT {
                         .replace("$job", "trivet"))
                 // This cluster has no linked sites.
                 .filter(query -> !query.contains("trivet_site_"))
+                // The panel of refusals hides its zeros, and a healthy cluster may refuse nothing.
+                .map(query -> query.replaceFirst(" > 0$", ""))
                 // This comparison drops NaN, which Grafana shows as a gap.
                 .map(query -> "(" + query + ") >= 0")
                 .toList();
