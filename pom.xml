@@ -6,7 +6,7 @@
 
   <groupId>io.trivet</groupId>
   <artifactId>trivet</artifactId>
-  <version>2.0.0</version>
+  <version>2.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Trivet</name>
   <description>A fault-tolerant distributed key-value store on Vert.x</description>

@@ -629,7 +629,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: operator
-          image: "trivet:2.0.0"
+          image: "trivet:2.1.0-SNAPSHOT"
           imagePullPolicy: IfNotPresent
           args:
             - operator

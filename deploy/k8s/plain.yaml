@@ -197,7 +197,7 @@ spec:
               optional: true
         - name: "TRIVET_REPLACE_AFTER"
           value: "45s"
-        image: "trivet:2.0.0"
+        image: "trivet:2.1.0-SNAPSHOT"
         imagePullPolicy: "IfNotPresent"
         lifecycle:
           preStop:

@@ -21,7 +21,7 @@
     <dependency>
       <groupId>io.trivet</groupId>
       <artifactId>trivet-spring-boot-starter</artifactId>
-      <version>2.0.0</version>
+      <version>2.1.0-SNAPSHOT</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -38,7 +38,7 @@
     <dependency>
       <groupId>io.trivet</groupId>
       <artifactId>trivet-spring-boot-starter-test</artifactId>
-      <version>2.0.0</version>
+      <version>2.1.0-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
     <dependency>

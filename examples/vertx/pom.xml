@@ -16,7 +16,7 @@
     <dependency>
       <groupId>io.trivet</groupId>
       <artifactId>trivet-client</artifactId>
-      <version>2.0.0</version>
+      <version>2.1.0-SNAPSHOT</version>
     </dependency>
   </dependencies>
 </project>

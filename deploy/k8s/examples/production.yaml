@@ -3,7 +3,7 @@ apiVersion: trivet.io/v1alpha1
 kind: TrivetCluster
 metadata: {name: shop}
 spec:
-  image: registry.example.com/trivet:2.0.0
+  image: registry.example.com/trivet:2.1.0-SNAPSHOT
   workers:
     # With two workers in each zone, all carry the same load, and a zone can rebuild a lost worker.
     count: 6

@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Trivet
-  version: 2.0.0
+  version: 2.1.0-SNAPSHOT
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -1226,7 +1226,7 @@ paths:
                     heartbeat_age_ms: 0
                     url: http://127.0.0.1:8000
                     zone: default
-                    version: 2.0.0
+                    version: 2.1.0-SNAPSHOT
                     map_version: 3
         '503': { $ref: '#/components/responses/NotDone' }
   /v1/activity:
@@ -1296,7 +1296,7 @@ paths:
                   threads: { type: string, description: The stack of each thread }
               example:
                 name: w1
-                version: 2.0.0
+                version: 2.1.0-SNAPSHOT
                 java: 25.0.3+9-LTS
                 settings: { NAME: w1, POSTGRES_PASSWORD: (hidden) }
                 metrics: trivet_leaderships 32.0
@@ -1324,7 +1324,7 @@ paths:
                     heartbeat_age_ms: 210
                     url: http://127.0.0.1:8001
                     zone: default
-                    version: 2.0.0
+                    version: 2.1.0-SNAPSHOT
                     map_version: 3
                     number: 0
                     keys: 120
@@ -1357,7 +1357,7 @@ paths:
                 heartbeat_age_ms: 210
                 url: http://127.0.0.1:8001
                 zone: default
-                version: 2.0.0
+                version: 2.1.0-SNAPSHOT
                 map_version: 3
                 number: 0
                 keys: 120
