@@ -1,0 +1,78 @@
+package io.trivet.simulation.answer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The states of one key in the order of their fencing numbers, and how far clients have seen the key come. */
+final class KeyTimeline {
+    /** The expiry of a value has no number until a tombstone is written, so it ranks between two numbers. */
+    record Step(long rank, TrueState state) {}
+
+    private final NavigableMap<Long, List<TrueState>> byNumber = new TreeMap<>();
+
+    /** The highest rank that any client had seen at each time. */
+    private final NavigableMap<Long, Long> seenRanks = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
+
+    KeyTimeline() {
+        add(TrueState.of(0, 0, Map.of(), Long.MIN_VALUE));
+    }
+
+    static long rankOf(long number) {
+        return 2 * number;
+    }
+
+    void add(TrueState state) {
+        byNumber.computeIfAbsent(state.number(), first -> new ArrayList<>()).add(state);
+    }
+
+    /** No request that starts after this time may show a lower rank. */
+    void onSeen(long rank, long time) {
+        if (rank > seenRanks.floorEntry(time).getValue()) {
+            seenRanks.tailMap(time, true).values().removeIf(later -> later <= rank);
+            seenRanks.put(time, rank);
+        }
+    }
+
+    /** Returns the states that the key may have had at some time of this period, oldest first. */
+    List<Step> possible(long from, long until) {
+        return unexpired(since(seenRanks.lowerEntry(from).getValue(), until), from);
+    }
+
+    List<Step> newest(long now) {
+        return unexpired(since(rankOf(byNumber.lastKey()), now), now);
+    }
+
+    private static List<Step> unexpired(List<Step> steps, long time) {
+        steps.removeIf(step -> step.state.expiry().filter(end -> end.latest() < time).isPresent());
+        return steps;
+    }
+
+    /** Returns the states from this rank on that may have begun by this time, oldest first. */
+    List<Step> since(long rank, long until) {
+        List<Step> steps = new ArrayList<>();
+        byNumber.tailMap(rank / 2, true).forEach((number, states) -> {
+            states.forEach(state -> steps.add(new Step(rankOf(number), state)));
+            expiredAfter(states.getFirst()).ifPresent(gone -> steps.add(new Step(rankOf(number) + 1, gone)));
+        });
+        steps.removeIf(step -> step.rank < rank || step.state.earliest() > until);
+        return steps;
+    }
+
+    /** A value has not expired if the next write has continued its versions. */
+    private Optional<TrueState> expiredAfter(TrueState value) {
+        Map.Entry<Long, List<TrueState>> next = value.expiry().isEmpty() ? null : byNumber.higherEntry(value.number());
+        return value.expiry()
+                .filter(end -> next == null || next.getValue().getFirst().version() != value.version() + 1)
+                .map(end -> TrueState.of(value.number(), 0, end.fields(), Math.max(value.earliest(), end.earliest())));
+    }
+
+    void forgetBefore(long time) {
+        Map.Entry<Long, Long> seen = seenRanks.lowerEntry(time);
+        seenRanks.headMap(seen.getKey(), false).clear();
+        byNumber.headMap(seen.getValue() / 2, false).clear();
+    }
+}
