@@ -3,6 +3,7 @@ package io.trivet.worker;
 import io.trivet.core.backup.BackupRequestHandler;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.link.LinkSettings;
+import io.trivet.core.listing.LaneKeyListing;
 import io.trivet.core.watch.WatchFeed;
 import io.trivet.memory.PostgresSizes;
 import io.trivet.postgres.OwnPostgres;
@@ -164,12 +165,14 @@ public record WorkerSettings(
                         configuration.get(STALL_LIMIT).toMillis(),
                         RECONNECT_MILLIS,
                         BackupRequestHandler.DEFAULT_OUTDATED_BYTES,
+                        LaneKeyListing.DEFAULT_PAGE_BYTES,
                         LinkSettings.DEFAULTS,
                         consensus(configuration, memory)),
                 new WatchFeed.Limits(
                         configuration.get(WATCH_HISTORY_KEYS),
                         Math.toIntExact(configuration.get(WATCH_HISTORY_SIZE)),
-                        Math.toIntExact(configuration.get(WATCH_VALUE_SIZE))),
+                        Math.toIntExact(configuration.get(WATCH_VALUE_SIZE)),
+                        WatchFeed.Limits.RESPONSE_BYTES),
                 new DiskMonitor.Settings(
                         configuration.get(POSTGRES_DISK).or(postgres::dataDir),
                         configuration.get(POSTGRES_DISK_SIZE),

@@ -119,9 +119,9 @@ final class FakeBackend implements KeyListing, WorkerStorageClient, TelemetrySou
     }
 
     private static Page page(List<ListedKey> items, Query query) {
-        PageMerger merger = new PageMerger(query);
+        PageMerger<ListedKey> merger = new PageMerger<>(query);
         merger.add(items, Optional.empty());
-        return merger.page();
+        return PageMerger.pageOf(merger);
     }
 
     @Override

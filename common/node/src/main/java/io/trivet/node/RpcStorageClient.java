@@ -4,6 +4,7 @@ import io.trivet.core.Scheduler;
 import io.trivet.core.consensus.protocol.ScrubProgress;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.listing.KeyListing;
@@ -66,19 +67,19 @@ public record RpcStorageClient(RpcEndpoint endpoint, Scheduler scheduler, Cluste
 
     @Override
     public Future<KeyListing.Page> page(int worker, Bytes after, int limit, boolean values, long timeoutMillis) {
-        PageMerger merger = new PageMerger(
+        PageMerger<ListedKey> merger = new PageMerger<>(
                 new Query(KeySpan.of(Bytes.EMPTY, after), limit, values, MAX_PAGE_BYTES, false, timeoutMillis));
         RpcRequest.ListStoredKeys stored = new RpcRequest.ListStoredKeys(after, limit, values);
         List<Future<Void>> pages = new ArrayList<>();
         for (String address : directory.laneAddresses(worker)) {
             pages.add(send(Optional.of(address), stored, timeoutMillis)
-                    .onSuccess(response ->
-                            merger.add(response.page().items(), response.page().end()))
+                    .onSuccess(response -> merger.add(
+                            response.page().listedKeys(), response.page().end()))
                     .mapEmpty());
         }
         return pages.isEmpty()
                 ? Future.failedFuture(new UnavailableException("The worker has not sent a heartbeat recently."))
-                : Future.all(pages).map(all -> merger.page());
+                : Future.all(pages).map(all -> PageMerger.pageOf(merger));
     }
 
     @Override

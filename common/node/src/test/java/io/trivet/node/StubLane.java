@@ -46,7 +46,7 @@ final class StubLane implements RpcHandler {
         if (request instanceof RpcRequest.ListKeys listing) {
             return Future.succeededFuture(new KeyPage(list(listing.query())));
         } else if (request instanceof RpcRequest.ListStoredKeys) {
-            return Future.succeededFuture(new RpcResponse.StoredPage(new ListPage(items(), false)));
+            return Future.succeededFuture(new RpcResponse.StoredPage(new ListPage(List.copyOf(items()), false)));
         } else if (request instanceof RpcRequest.GetStoredRow one) {
             return Future.succeededFuture(new RpcResponse.StoredRow(Optional.ofNullable(stored.get(one.key()))));
         }

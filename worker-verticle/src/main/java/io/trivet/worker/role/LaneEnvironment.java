@@ -33,6 +33,7 @@ public record LaneEnvironment(
             long stallMillis,
             long reconnectMillis,
             long backupKeyBytes,
+            int listPageBytes,
             LinkSettings links,
             ConsensusSettings consensus) {}
 

@@ -74,7 +74,8 @@ public final class LaneLoop {
                         () -> otherLanes,
                         loop,
                         node.limits(),
-                        environment.tuning().consensus()),
+                        environment.tuning().consensus(),
+                        environment.tuning().listPageBytes()),
                 new LaneQuotas(loop),
                 environment.events().watchFeed(),
                 new BackupRequestHandler(

@@ -3,10 +3,12 @@ package io.trivet.worker.store;
 import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.consensus.protocol.UnreadableRowException;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.DoubtfulKey;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowDigest;
+import io.trivet.core.data.ScannedKey;
 import io.trivet.core.listing.KeyListing;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.sqlclient.Row;
@@ -189,7 +191,10 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
                     && partitionLimit < limit
                     && page.items().size() < limit
                     && !(withValues()
-                            && page.items().stream().mapToLong(ListedKey::bytes).sum() >= valueBytes);
+                            && page.items().stream()
+                                            .mapToLong(ScannedKey::bytes)
+                                            .sum()
+                                    >= valueBytes);
         }
 
         Request only(int partition) {
@@ -251,7 +256,7 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
 
     /** Returns empty if earlier spans have used up the statement's rows or bytes. */
     private Optional<ListPage> takePage(Request request, int span, Deque<Row> rows, boolean truncated) {
-        List<ListedKey> items = new ArrayList<>();
+        List<ScannedKey> items = new ArrayList<>();
         boolean hasMore = false;
         while (!rows.isEmpty() && rows.peek().getLong(SPAN) == span) {
             Row row = rows.remove();
@@ -269,14 +274,14 @@ record ListQuery(String sql, boolean usesIndex) implements FencedQuery<ListQuery
     }
 
     /** After a lost page, an entry of the index may lead to the row of another key. */
-    private static boolean isOutOfOrder(Row row, List<ListedKey> earlier, KeySpan span) {
+    private static boolean isOutOfOrder(Row row, List<ScannedKey> earlier, KeySpan span) {
         return !earlier.isEmpty() && span.order().compare(earlier.getLast().key(), RowColumns.bytes(row, 0)) >= 0;
     }
 
-    private static ListedKey item(Row row) {
+    private static ScannedKey item(Row row) {
         Bytes key = RowColumns.bytes(row, 0);
         if (row.getValue(1) == null) {
-            return ListedKey.doubtful(key);
+            return new DoubtfulKey(key);
         }
         boolean withValue = row.getValue(DIGEST) != null;
         KeyState state = RowColumns.decodableRow(row, 1)

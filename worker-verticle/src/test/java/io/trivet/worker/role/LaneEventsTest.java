@@ -36,7 +36,9 @@ final class LaneEventsTest {
     private final List<StoreException> stopped = new ArrayList<>();
     private final LaneEvents.Counters counters = new LaneEvents.Counters();
     private final WatchFeed watchFeed = new WatchFeed(
-            new ForbiddenScheduler(), LimitRegistry.unread(), new WatchFeed.Limits(1_000, 256 << 10, 4 << 10));
+            new ForbiddenScheduler(),
+            LimitRegistry.unread(),
+            new WatchFeed.Limits(1_000, 256 << 10, 4 << 10, WatchFeed.Limits.RESPONSE_BYTES));
     private final LaneEvents events = new LaneEvents(counters, watchFeed, damage -> {}, facts -> {}, stopped::add);
 
     @BeforeEach

@@ -15,6 +15,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.consensus.protocol.ReplicaStorage.Write;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.DoubtfulKey;
 import io.trivet.core.data.KeyClock;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
@@ -93,7 +94,7 @@ class ListQueryTest {
         assertEquals(List.of("a", "b", "c"), keys(page));
         assertEquals(
                 List.of(Optional.empty(), Optional.of(Bytes.utf8("led")), Optional.empty()),
-                page.items().stream().map(ListedKey::value).toList());
+                page.listedKeys().stream().map(ListedKey::value).toList());
     }
 
     @Test
@@ -111,12 +112,12 @@ class ListQueryTest {
         assertEquals(List.of("kept", "plain"), keys(await(store.list(ALL, List.of(), all, 10, 1_000))));
         ListPage withDeleted = await(store.list(ALL, List.of(), all.andDeletedKeys(), 10, 1_000));
         assertEquals(List.of("deleted", "kept", "plain"), keys(withDeleted));
-        assertTrue(withDeleted.items().get(0).isDeleted());
+        assertTrue(withDeleted.listedKeys().get(0).isDeleted());
         int bytes =
                 withDueHistory(entry("any", 1, 1, "v")).row().state().history().encodedBytes();
         assertEquals(
                 List.of(bytes, bytes, 0),
-                withDeleted.items().stream().map(ListedKey::historyBytes).toList());
+                withDeleted.listedKeys().stream().map(ListedKey::historyBytes).toList());
     }
 
     private static Row.Entry withDueHistory(Row.Entry entry) {
@@ -133,12 +134,12 @@ class ListQueryTest {
 
         assertEquals(
                 Stream.of("a", "b", "c", "d")
-                        .map(key -> ListedKey.doubtful(Bytes.utf8(key)))
+                        .map(key -> new DoubtfulKey(Bytes.utf8(key)))
                         .toList(),
                 list("", "", 10).items());
         assertEquals(
                 List.of("a=old", "b=old"),
-                await(store.listUnexpired(ALL, Bytes.EMPTY, 10, true)).items().stream()
+                await(store.listUnexpired(ALL, Bytes.EMPTY, 10, true)).listedKeys().stream()
                         .map(item -> item.key().text() + "="
                                 + item.value().orElseThrow().text())
                         .toList());
@@ -222,7 +223,8 @@ class ListQueryTest {
         assertEquals(List.of("ab"), keys(list("a", "a", 1)));
         Bytes prefix = Bytes.utf8("a" + Character.toString(Character.MAX_CODE_POINT));
         ListPage high = await(store.list(ALL, prefix, Bytes.EMPTY, 10));
-        assertEquals(List.of(highest), high.items().stream().map(ListedKey::key).toList());
+        assertEquals(
+                List.of(highest), high.listedKeys().stream().map(ListedKey::key).toList());
     }
 
     @Test
@@ -263,7 +265,8 @@ class ListQueryTest {
         List.of("a", "b", "c").forEach(key -> store(0, shared(key, KeyState.NEVER, versions)));
         ListPage page = await(store.list(ALL, List.of(), KeySpan.of(Bytes.EMPTY, Bytes.EMPTY), 10, 500_000));
         assertEquals(
-                List.of(versions), page.items().stream().map(ListedKey::shared).toList());
+                List.of(versions),
+                page.listedKeys().stream().map(ListedKey::shared).toList());
         assertTrue(page.hasMore());
         assertEquals(List.of("a", "b"), keys(list("", "", 10)));
         assertTrue(list("", "", 10).hasMore());
@@ -279,11 +282,12 @@ class ListQueryTest {
     @Test
     void returnsValuesOnlyOnRequest() {
         store(0, entry("a", 1, 1, "value"));
-        ListedKey without = list("", "", 10).items().get(0);
+        ListedKey without = list("", "", 10).listedKeys().get(0);
         assertEquals(Optional.empty(), without.value());
         assertEquals(5, without.size());
         ListPage listed = await(store.listUnexpired(ALL, Bytes.EMPTY, 10, true));
-        assertEquals(Optional.of(Bytes.utf8("value")), listed.items().get(0).value());
+        assertEquals(
+                Optional.of(Bytes.utf8("value")), listed.listedKeys().get(0).value());
         assertEquals(stamp(1, 1), without.etag());
         assertEquals(7, without.version());
         assertEquals("text/plain", without.metadata().contentType());

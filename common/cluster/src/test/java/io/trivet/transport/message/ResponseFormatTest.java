@@ -29,9 +29,11 @@ import io.trivet.core.consensus.protocol.ScrubProgress;
 import io.trivet.core.consensus.protocol.StepReply;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Decision;
+import io.trivet.core.data.DoubtfulKey;
 import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.ScannedKey;
 import io.trivet.core.data.StoredDecision;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.limit.LimitName;
@@ -116,11 +118,11 @@ final class ResponseFormatTest {
         List<ListedKey> items =
                 List.of(WITH_VALUE.withHistoryBytes(300), WITH_VALUE.withoutValue(), ListedKey.folder(OTHER_KEY));
         List<Ballot> ballots = List.of(BALLOT, Ballot.NONE);
-        List<ListedKey> copies = List.of(WITH_VALUE.withoutValue(), ListedKey.doubtful(OTHER_KEY));
+        List<ScannedKey> copies = List.of(WITH_VALUE.withoutValue(), new DoubtfulKey(OTHER_KEY));
         LanePage.Led led = new LanePage.Led(ballots, items, List.of(KEY), true, TIME);
         LanePage page = new LanePage(led, new LanePage.Witnessed(ballots, Optional.of(copies)), Optional.of(OTHER_KEY));
         add("key-page", new RpcResponse.KeyPage(page));
-        add("stored-page", new RpcResponse.StoredPage(new ListPage(items, true)));
+        add("stored-page", new RpcResponse.StoredPage(new ListPage(List.copyOf(items), true)));
         add("marked", new RpcResponse.Marked(new SnapshotMark.Answer(true, 300)));
         add("feed", new RpcResponse.LinkPage(PAGE));
         file.addEach(

@@ -11,6 +11,7 @@ import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.ScannedKey;
 import io.trivet.core.history.HistoryRules;
 import io.trivet.core.link.LinkRequest;
 import io.trivet.core.link.PullCursor;
@@ -106,7 +107,8 @@ public final class MessageBatchSamples extends ProtocolSamples {
                                 natural()),
                         new LanePage.Witnessed(
                                 listOf(4, this::ballot),
-                                Optional.of(listOf(4, this::listedKey)).filter(any -> random.nextBoolean())),
+                                Optional.of(this.<ScannedKey>listOf(4, this::listedKey))
+                                        .filter(any -> random.nextBoolean())),
                         Optional.of(bytes()).filter(any -> random.nextBoolean()))),
                 () -> new RpcResponse.StoredPage(new ListPage(listOf(4, this::listedKey), false)),
                 () -> new RpcResponse.Activity(bytes()),

@@ -59,7 +59,7 @@ public record KeySpan(
     }
 
     /** Returns the start of the key, including the first delimiter after the prefix. */
-    private Optional<Bytes> folderOf(Bytes key) {
+    public Optional<Bytes> folderOf(Bytes key) {
         int length = delimiter.length();
         for (int i = prefix.length(); length > 0 && i + length <= key.length(); i++) {
             if (Arrays.equals(key.array(), i, i + length, delimiter.array(), 0, length)) {

@@ -9,16 +9,10 @@ import java.util.Optional;
  * @param shared see {@link KeyClock#shared}; empty unless the request included values
  * @param historyBytes the size of the stored history, or 0 unless the request included deleted keys
  */
-public record ListedKey(Bytes key, KeyMetadata metadata, Optional<Bytes> value, Bytes shared, int historyBytes) {
-    private static final KeyMetadata DOUBTFUL = new KeyMetadata(RowStamp.NONE, 0, 1, 0, "", 0, 0);
-
+public record ListedKey(Bytes key, KeyMetadata metadata, Optional<Bytes> value, Bytes shared, int historyBytes)
+        implements ScannedKey {
     public static ListedKey folder(Bytes name) {
         return new ListedKey(name, KeyMetadata.NONE, Optional.empty(), Bytes.EMPTY, 0);
-    }
-
-    /** Stands for a key that a list must read through its leader. It counts as expired, which has the same effect. */
-    public static ListedKey doubtful(Bytes key) {
-        return new ListedKey(key, DOUBTFUL, Optional.empty(), Bytes.EMPTY, 0);
     }
 
     public static ListedKey deleted(Bytes key, KeyState state) {
@@ -73,7 +67,7 @@ public record ListedKey(Bytes key, KeyMetadata metadata, Optional<Bytes> value, 
         return new KeyState.Content.Value(value.orElseThrow(), metadata.contentType());
     }
 
-    /** Returns the size of the key, the value and the shared bytes. */
+    @Override
     public int bytes() {
         return key.length() + shared.length() + (value.isPresent() ? size() : 0);
     }

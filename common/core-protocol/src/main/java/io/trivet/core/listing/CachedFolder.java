@@ -2,9 +2,11 @@ package io.trivet.core.listing;
 
 import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.DoubtfulKey;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.ScannedKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -21,7 +23,7 @@ final class CachedFolder {
     private final LeaderGroup leaders;
     private final Bytes prefix;
     private final boolean hasValues;
-    private final NavigableMap<Bytes, ListedKey> items = new TreeMap<>();
+    private final NavigableMap<Bytes, ScannedKey> items = new TreeMap<>();
     private boolean isLoaded;
     private long bytes;
     private long loadedAt;
@@ -50,34 +52,35 @@ final class CachedFolder {
         // An intent may commit before the next row of this key is chosen (rule folder-waits-for-intents).
         boolean hasIntent = chosen.flatMap(row -> row.state().intent()).isPresent();
         if (hasIntent || !isLoaded) {
-            put(ListedKey.doubtful(key));
+            put(new DoubtfulKey(key));
         } else {
             chosen.flatMap(row -> ListedKey.of(key, row, hasValues))
                     .ifPresentOrElse(this::put, () -> bytes -= bytesOf(items.remove(key)));
         }
     }
 
-    private void put(ListedKey item) {
+    private void put(ScannedKey item) {
         bytes += bytesOf(item) - bytesOf(items.put(item.key(), item));
     }
 
-    private static int bytesOf(ListedKey item) {
-        return item == null
-                ? 0
-                : BYTES_PER_KEY + item.bytes() + item.metadata().contentType().length();
+    private static int bytesOf(ScannedKey item) {
+        int typeBytes = item instanceof ListedKey listed
+                ? listed.metadata().contentType().length()
+                : 0;
+        return item == null ? 0 : BYTES_PER_KEY + item.bytes() + typeBytes;
     }
 
     /** Returns what the database would, if it had all chosen rows. */
     ListPage page(KeySpan span, int limit, boolean withValues) {
         Bytes from = span.from();
         Bytes to = span.to();
-        NavigableMap<Bytes, ListedKey> selected = items.subMap(from, true, from.compareTo(to) < 0 ? to : from, false);
-        List<ListedKey> found = new ArrayList<>();
-        for (ListedKey item : (span.reverse() ? selected.descendingMap() : selected).values()) {
+        NavigableMap<Bytes, ScannedKey> selected = items.subMap(from, true, from.compareTo(to) < 0 ? to : from, false);
+        List<ScannedKey> found = new ArrayList<>();
+        for (ScannedKey item : (span.reverse() ? selected.descendingMap() : selected).values()) {
             if (found.size() == limit) {
                 return new ListPage(found, true);
             }
-            found.add(withValues ? item : item.withoutValue());
+            found.add(!withValues && item instanceof ListedKey listed ? listed.withoutValue() : item);
         }
         return new ListPage(found, false);
     }

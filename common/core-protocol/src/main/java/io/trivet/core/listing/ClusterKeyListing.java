@@ -2,6 +2,7 @@ package io.trivet.core.listing;
 
 import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.limit.LimitName;
 import io.trivet.core.listing.SnapshotMark.Answer;
 import io.trivet.core.listing.SnapshotMark.Step;
@@ -207,8 +208,8 @@ public final class ClusterKeyListing implements KeyListing {
     /** The state of one step across its retries. */
     private final class StepRequest {
         private final ListStep step;
-        private final PageMerger merger;
-        private final Promise<PageMerger> done = Promise.promise();
+        private final PageMerger<ListedKey> merger;
+        private final Promise<PageMerger<ListedKey>> done = Promise.promise();
         private int missing;
         private String lastFailure = "";
 
@@ -217,7 +218,7 @@ public final class ClusterKeyListing implements KeyListing {
             this.merger = step.newMerger();
         }
 
-        Future<PageMerger> start(Routes routes) {
+        Future<PageMerger<ListedKey>> start(Routes routes) {
             Scheduler.Cancellable timer = scheduler.schedule(
                     Math.max(1, step.deadline() - scheduler.nowMillis()),
                     () -> fail("Cannot list keys: no leader is ready for " + missing + " of the partitions."

@@ -13,6 +13,10 @@ import java.util.function.Supplier;
 
 /** Answers the requests of lists and snapshots in one lane. */
 public final class LaneKeyListing {
+    /** Keeps a response small enough for an ordinary RPC message. A page may exceed this by one value. */
+    public static final int DEFAULT_PAGE_BYTES = 512 << 10;
+
+    private final int pageBytes;
     private final LaneSnapshots snapshots;
     private final FolderCache folders;
     private final Supplier<Optional<LaneReplicas>> replicas;
@@ -29,7 +33,9 @@ public final class LaneKeyListing {
             Supplier<ListingTransport> transport,
             Scheduler scheduler,
             LimitRegistry limits,
-            ConsensusSettings settings) {
+            ConsensusSettings settings,
+            int pageBytes) {
+        this.pageBytes = pageBytes;
         this.snapshots = new LaneSnapshots(scheduler, limits);
         this.folders = new FolderCache(transport, scheduler, limits, settings.limits());
         this.replicas = replicas;
@@ -56,7 +62,7 @@ public final class LaneKeyListing {
         snapshots.release(request.snapshotId());
         return replicas.get()
                 .filter(lane -> lane.map().isPresent())
-                .map(lane -> new LaneScan(lane, leadersOf(request), request, snapshots, folders).run())
+                .map(lane -> new LaneScan(lane, leadersOf(request), request, snapshots, folders, pageBytes).run())
                 .orElseGet(() -> Future.failedFuture("the lane lacks its database or the cluster map"));
     }
 

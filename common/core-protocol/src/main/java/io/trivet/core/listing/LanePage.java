@@ -3,6 +3,7 @@ package io.trivet.core.listing;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.ScannedKey;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,8 +14,10 @@ import java.util.Optional;
  */
 public record LanePage(Led led, Witnessed witnessed, Optional<Bytes> end) {
 
+    /** A lane of 2.0.0 may list a doubtful key, which looks like a folder. */
     boolean answers(LaneQuery query) {
-        return led.ballots.size() == query.partitions().size()
+        return led.items.stream().noneMatch(ListedKey::isFolder)
+                && led.ballots.size() == query.partitions().size()
                 && witnessed.promises.size() == query.witnessed().size();
     }
 
@@ -31,5 +34,5 @@ public record LanePage(Led led, Witnessed witnessed, Optional<Bytes> end) {
      * @param promises the promise for each witnessed partition, or {@link Ballot#NONE} if its rows may be gone
      * @param copies the stored keys of these partitions, without values
      */
-    public record Witnessed(List<Ballot> promises, Optional<List<ListedKey>> copies) {}
+    public record Witnessed(List<Ballot> promises, Optional<List<ScannedKey>> copies) {}
 }

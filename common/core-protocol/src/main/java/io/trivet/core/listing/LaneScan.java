@@ -7,10 +7,12 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.ListPage;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.DoubtfulKey;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.ScannedKey;
 import io.trivet.core.topology.ClusterMap;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -28,9 +31,6 @@ import java.util.stream.IntStream;
  * Doubtful and expired keys are read like a client's GET instead.
  */
 final class LaneScan {
-    /** Keeps the response small enough for an ordinary RPC message. A page may exceed this by one value. */
-    static final int MAX_BYTES = 512 << 10;
-
     private static final long READ_TIMEOUT_MILLIS = 5_000;
     private static final int READS_AT_A_TIME = 256;
 
@@ -40,6 +40,7 @@ final class LaneScan {
     private final LaneQuery request;
     private final LaneSnapshots snapshots;
     private final FolderCache folders;
+    private final int pageBytes;
 
     /** They are from before the query, so a renewal meanwhile does not put them above the leaders' ballots. */
     private final List<Ballot> promises;
@@ -48,18 +49,26 @@ final class LaneScan {
     private final Map<Bytes, Optional<ListedKey>> replaced;
 
     private final List<ListedKey> items = new ArrayList<>();
-    private final List<ListedKey> copies = new ArrayList<>();
+    private final List<ScannedKey> copies = new ArrayList<>();
     private final Set<Bytes> doubtful;
     private Optional<Bytes> end = Optional.empty();
+    private OptionalLong wallClockMillis = OptionalLong.empty();
     private boolean isCached;
 
-    LaneScan(LaneReplicas lane, LeaderGroup leaders, LaneQuery request, LaneSnapshots snapshots, FolderCache folders) {
+    LaneScan(
+            LaneReplicas lane,
+            LeaderGroup leaders,
+            LaneQuery request,
+            LaneSnapshots snapshots,
+            FolderCache folders,
+            int pageBytes) {
         this.lane = lane;
         this.map = lane.map().orElseThrow();
         this.leaders = leaders;
         this.request = request;
         this.snapshots = snapshots;
         this.folders = folders;
+        this.pageBytes = pageBytes;
         this.promises = request.witnessed().stream().map(lane::usablePromise).toList();
         this.replaced = snapshots.replacedKeys(request).orElse(Map.of());
         this.doubtful = new TreeSet<>(request.span().order());
@@ -78,8 +87,9 @@ final class LaneScan {
 
     private Future<StoredKeys.Found> find() {
         if (!request.disputed().isEmpty()) {
-            List<ListedKey> disputed =
-                    request.disputed().stream().map(ListedKey::doubtful).toList();
+            List<ScannedKey> disputed = request.disputed().stream()
+                    .<ScannedKey>map(DoubtfulKey::new)
+                    .toList();
             return Future.succeededFuture(new StoredKeys.Found(new ListPage(disputed, false), false, 0));
         } else if (leaders.isEmpty()) {
             return query();
@@ -98,7 +108,11 @@ final class LaneScan {
                 .mapToObj(request.witnessed()::get)
                 .toList();
         return new StoredKeys(
-                        lane.storage(), leaders, request, () -> snapshots.limitCutoff(request, leaders.expiryCutoff()))
+                        lane.storage(),
+                        leaders,
+                        request,
+                        pageBytes,
+                        () -> snapshots.limitCutoff(request, leaders.expiryCutoff()))
                 .read(witnessed);
     }
 
@@ -110,17 +124,17 @@ final class LaneScan {
         // Only a key that needs no read is sure to stand for its folder.
         long soon = leaders.latestWallClockMillis() + READ_TIMEOUT_MILLIS;
         Set<Bytes> shown = new HashSet<>();
-        List<ListedKey> firsts = new ArrayList<>();
-        for (ListedKey item : folder.page(request.span(), Integer.MAX_VALUE, request.includeValues())
+        List<ScannedKey> firsts = new ArrayList<>();
+        for (ScannedKey item : folder.page(request.span(), Integer.MAX_VALUE, request.includeValues())
                 .items()) {
-            Bytes entry = request.span().entryOf(item).key();
+            Bytes entry = request.span().folderOf(item.key()).orElse(item.key());
             if (shown.contains(entry)) {
                 continue;
             } else if (firsts.size() == request.limit()) {
                 return new ListPage(firsts, true);
             }
             firsts.add(item);
-            if (item.expiresAt() > soon && !replaced.containsKey(item.key())) {
+            if (item instanceof ListedKey listed && listed.expiresAt() > soon && !replaced.containsKey(item.key())) {
                 shown.add(entry);
             }
         }
@@ -129,23 +143,28 @@ final class LaneScan {
 
     /** Separates the keys that the lane can list as they are from the doubtful keys and the copies. */
     private void sortOut(StoredKeys.Found found) {
-        ListPage page = found.page().withinBytes(MAX_BYTES);
+        ListPage page = found.page().withinBytes(pageBytes);
         end = page.end();
         if (request.disputed().isEmpty()) {
             replaced.keySet().stream().filter(this::isInPage).forEach(doubtful::add);
         }
-        // Most pages have no key that expires, and asking each leader for its time is slow.
-        boolean mayExpire = page.items().stream().anyMatch(item -> item.expiresAt() != KeyState.NEVER);
-        long wallClockMillis = mayExpire ? leaders.latestWallClockMillis() : 0;
-        for (ListedKey item : page.items()) {
+        for (ScannedKey item : page.items()) {
             if (found.hasCopies() && leaderOf(item.key()) == null) {
                 copies.add(item);
-            } else if (item.expiresAt() <= wallClockMillis) {
+            } else if (!(item instanceof ListedKey listed) || hasExpired(listed)) {
                 doubtful.add(item.key());
             } else if (!doubtful.contains(item.key())) {
-                items.add(item);
+                items.add(listed);
             }
         }
+    }
+
+    /** Most pages have no key that expires, and asking each leader for its time is slow. */
+    private boolean hasExpired(ListedKey item) {
+        if (item.expiresAt() != KeyState.NEVER && wallClockMillis.isEmpty()) {
+            wallClockMillis = OptionalLong.of(leaders.latestWallClockMillis());
+        }
+        return wallClockMillis.isPresent() && item.expiresAt() <= wallClockMillis.getAsLong();
     }
 
     private boolean isInPage(Bytes key) {
@@ -159,7 +178,7 @@ final class LaneScan {
         return leaders.leaderOf(map.partitionOf(key.array()));
     }
 
-    /** Fails if the read fails, because a list must not have gaps. */
+    /** Fails if the read fails, because a list must not have gaps (rule read-doubtful-keys). */
     private Future<Void> read(Bytes key) {
         Leader leader = leaderOf(key);
         if (leader == null) {
@@ -204,17 +223,17 @@ final class LaneScan {
         } else if (request.needsMark() && snapshots.replacedKeys(request).isEmpty()) {
             return Future.failedFuture("the snapshot's mark is lost");
         }
-        ListPage page = new ListPage(items, false).withinBytes(MAX_BYTES - evidenceBytes);
+        ListPage page = new ListPage(List.copyOf(items), false).withinBytes(pageBytes - evidenceBytes);
         return Future.succeededFuture(new LanePage(
-                new LanePage.Led(ballots, page.items(), List.copyOf(doubtful), isCached, found.expiryCutoff()),
+                new LanePage.Led(ballots, page.listedKeys(), List.copyOf(doubtful), isCached, found.expiryCutoff()),
                 found.hasCopies()
                         ? new LanePage.Witnessed(keptPromises(), Optional.of(copies))
                         : new LanePage.Witnessed(promises, Optional.empty()),
                 page.end().or(() -> end)));
     }
 
-    private static long bytesOf(List<ListedKey> keys) {
-        return keys.stream().mapToLong(ListedKey::bytes).sum();
+    private static long bytesOf(List<? extends ScannedKey> keys) {
+        return keys.stream().mapToLong(ScannedKey::bytes).sum();
     }
 
     /** A replica may have dropped its rows during the query, and even have rejoined (rule witness-keeps-its-rows). */

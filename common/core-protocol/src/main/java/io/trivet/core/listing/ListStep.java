@@ -3,6 +3,7 @@ package io.trivet.core.listing;
 import io.trivet.api.impl.KeyHash;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
+import io.trivet.core.data.ScannedKey;
 import io.trivet.core.listing.KeyListing.Query;
 import java.util.List;
 
@@ -36,8 +37,8 @@ record ListStep(Query query, int sharedBy, long snapshotId, long deadline) {
     }
 
     /** With a delimiter, the limit applies to each lane, because all lanes may have keys in the same folders. */
-    PageMerger newMerger() {
-        return new PageMerger(query.span().hasDelimiter() ? query.within(query.span(), KeyListing.STEP_KEYS) : query);
+    <T extends ScannedKey> PageMerger<T> newMerger() {
+        return new PageMerger<>(query.span().hasDelimiter() ? query.within(query.span(), KeyListing.STEP_KEYS) : query);
     }
 
     /** A small query must not wait for a leader, and a snapshot's marks are of no use to another leader. */

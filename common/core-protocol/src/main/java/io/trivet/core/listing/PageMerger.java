@@ -2,6 +2,7 @@ package io.trivet.core.listing;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.ScannedKey;
 import io.trivet.core.listing.KeyListing.Query;
 import java.util.Collection;
 import java.util.List;
@@ -13,9 +14,9 @@ import java.util.TreeMap;
  * Merges the key pages of several lanes into one sorted page. The result ends no later than any truncated page, because
  * the keys after that point may have gaps.
  */
-public final class PageMerger {
+public final class PageMerger<T extends ScannedKey> {
     private final Query query;
-    private final NavigableMap<Bytes, ListedKey> items;
+    private final NavigableMap<Bytes, T> items;
     private long bytes;
     private Optional<Bytes> end = Optional.empty();
 
@@ -25,7 +26,7 @@ public final class PageMerger {
     }
 
     /** @param pageEnd the last key that these items cover, unless they cover the whole span */
-    public void add(List<ListedKey> listed, Optional<Bytes> pageEnd) {
+    public void add(List<T> listed, Optional<Bytes> pageEnd) {
         listed.forEach(item -> items.put(item.key(), item));
         endAt(pageEnd);
         dropBeyondLimits();
@@ -42,7 +43,7 @@ public final class PageMerger {
     private void dropBeyondLimits() {
         bytes = 0;
         int count = 0;
-        for (ListedKey item : items.values()) {
+        for (T item : items.values()) {
             if (++count > query.limit() || count > 1 && bytes + item.bytes() > query.bytes()) {
                 endAt(Optional.of(items.lowerKey(item.key())));
                 return;
@@ -60,12 +61,12 @@ public final class PageMerger {
     }
 
     /** Returns null if the key is not in the page. */
-    ListedKey remove(Bytes key) {
+    T remove(Bytes key) {
         return items.remove(key);
     }
 
     /** Returns a view, through which you may remove items. */
-    Collection<ListedKey> items() {
+    Collection<T> items() {
         return items.values();
     }
 
@@ -77,7 +78,7 @@ public final class PageMerger {
         return end;
     }
 
-    public KeyListing.Page page() {
-        return new KeyListing.Page(List.copyOf(items.values()), end.isPresent());
+    public static KeyListing.Page pageOf(PageMerger<ListedKey> merged) {
+        return new KeyListing.Page(List.copyOf(merged.items()), merged.end.isPresent());
     }
 }

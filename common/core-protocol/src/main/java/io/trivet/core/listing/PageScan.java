@@ -32,14 +32,14 @@ final class PageScan {
     private final boolean needsAllKeys;
     private final Scheduler scheduler;
     private final Steps steps;
-    private final PageMerger entries;
+    private final PageMerger<ListedKey> entries;
     private final long halfTime;
     private boolean endsEarly;
     private boolean hasGivenUp;
 
     interface Steps {
         /** @param inShares whether to ask each lane only for its likely share, which falls short if keys cluster */
-        Future<PageMerger> take(Query step, boolean inShares);
+        Future<PageMerger<ListedKey>> take(Query step, boolean inShares);
     }
 
     private record Step(KeySpan span, int limit, boolean inShares, int number) {}
@@ -50,7 +50,7 @@ final class PageScan {
         this.needsAllKeys = needsAllKeys;
         this.scheduler = scheduler;
         this.steps = steps;
-        this.entries = new PageMerger(query);
+        this.entries = new PageMerger<>(query);
         this.halfTime = scheduler.nowMillis() + query.timeoutMillis() / 2;
     }
 
@@ -61,7 +61,7 @@ final class PageScan {
                 : new Step(
                         query.span(), hasDelimiter ? KEYS_PER_ENTRY * FIRST_ENTRIES : query.limit(), !hasDelimiter, 1);
         return FutureSequence.repeat(first, this::take).map(ended -> {
-            Page page = entries.page();
+            Page page = PageMerger.pageOf(entries);
             return hasGivenUp ? Page.TOO_LARGE : new Page(page.items(), page.more() || endsEarly);
         });
     }
@@ -95,8 +95,7 @@ final class PageScan {
     }
 
     private KeySpan after(KeySpan span, Bytes end) {
-        boolean isListed =
-                entries.contains(span.entryOf(ListedKey.doubtful(end)).key());
+        boolean isListed = entries.contains(span.folderOf(end).orElse(end));
         return isListed ? span.afterEntry(end) : span.afterKey(end);
     }
 

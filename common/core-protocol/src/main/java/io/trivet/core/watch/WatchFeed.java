@@ -208,7 +208,7 @@ public final class WatchFeed {
     }
 
     private BatchBuilder collect(ChangePoll poll) {
-        BatchBuilder response = new BatchBuilder(poll);
+        BatchBuilder response = new BatchBuilder(poll, limits.responseBytes());
         for (PartitionPosition from : poll.positions()) {
             Optional<Leader> leader = replicas.get().flatMap(current -> current.activeLeader(from.partition()));
             if (leader.isEmpty()) {
@@ -319,9 +319,8 @@ public final class WatchFeed {
 
     /** Builds a response of limited size. The gateway polls again for the rest. */
     private static final class BatchBuilder {
-        private static final int MAX_BYTES = 512 << 10;
-
         private final ChangePoll poll;
+        private final int maxBytes;
         private final List<PartitionChanges> partitions = new ArrayList<>();
         private final List<Integer> notLeading = new ArrayList<>();
         private final List<Future<Void>> scans = new ArrayList<>();
@@ -330,16 +329,17 @@ public final class WatchFeed {
         /** Whether the response has more to say than that other keys have changed. */
         private boolean isUrgent;
 
-        BatchBuilder(ChangePoll poll) {
+        BatchBuilder(ChangePoll poll, int maxBytes) {
+            this.maxBytes = maxBytes;
             this.poll = poll;
         }
 
         int remainingBytes() {
-            return Math.max(0, MAX_BYTES - bytes);
+            return Math.max(0, maxBytes - bytes);
         }
 
         boolean isFull() {
-            return bytes >= MAX_BYTES;
+            return bytes >= maxBytes;
         }
 
         /** A long poll omits partitions whose position has not advanced. */
@@ -376,6 +376,9 @@ public final class WatchFeed {
      * @param maxKeys the number of buffered keys per partition
      * @param maxBytes the size of the buffered changes per partition
      * @param maxValueBytes the largest value that a change includes
+     * @param responseBytes a response ends with the change that exceeds this size
      */
-    public record Limits(int maxKeys, int maxBytes, int maxValueBytes) {}
+    public record Limits(int maxKeys, int maxBytes, int maxValueBytes, int responseBytes) {
+        public static final int RESPONSE_BYTES = 512 << 10;
+    }
 }

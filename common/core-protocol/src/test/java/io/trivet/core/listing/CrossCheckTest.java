@@ -10,8 +10,8 @@ import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
-import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation;
+import io.trivet.core.data.ScannedKey;
 import io.trivet.core.listing.KeyListing.Page;
 import io.trivet.core.listing.KeyListing.Query;
 import io.trivet.core.listing.ListingCluster.Message;
@@ -143,11 +143,11 @@ class CrossCheckTest {
                         + bytesOf(page.witnessed().copies().orElseThrow()))
                 .max()
                 .orElseThrow();
-        assertEquals(LaneScan.MAX_BYTES, largest, 1_024);
+        assertEquals(LaneKeyListing.DEFAULT_PAGE_BYTES, largest, 1_024);
     }
 
-    private static long bytesOf(List<ListedKey> items) {
-        return items.stream().mapToLong(ListedKey::bytes).sum();
+    private static long bytesOf(List<? extends ScannedKey> items) {
+        return items.stream().mapToLong(ScannedKey::bytes).sum();
     }
 
     @Test

@@ -105,7 +105,13 @@ final class ListingCluster implements ListingTransport, WorkerClient {
         IntStream.range(0, workers).forEach(worker -> {
             databases.add(new InMemoryRows(0));
             replicas.add(connect(worker));
-            listings.add(new LaneKeyListing(() -> Optional.of(lane(worker)), () -> this, scheduler, limits, settings));
+            listings.add(new LaneKeyListing(
+                    () -> Optional.of(lane(worker)),
+                    () -> this,
+                    scheduler,
+                    limits,
+                    settings,
+                    LaneKeyListing.DEFAULT_PAGE_BYTES));
         });
         replicas.forEach(lane -> lane.applyMap(map));
         gateway.updateMap(map);

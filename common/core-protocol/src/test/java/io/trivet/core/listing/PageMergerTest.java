@@ -11,6 +11,7 @@ import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.ScannedKey;
 import io.trivet.core.listing.KeyListing.Query;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,8 @@ final class PageMergerTest {
     }
 
     private static ListPage listed(boolean more, String... keys) {
-        return new ListPage(Stream.of(keys).map(PageMergerTest::item).toList(), more);
+        return new ListPage(
+                Stream.of(keys).<ScannedKey>map(PageMergerTest::item).toList(), more);
     }
 
     private static ListedKey item(String key) {
@@ -35,9 +37,9 @@ final class PageMergerTest {
     }
 
     private static KeyListing.Page page(Query query, ListPage... pages) {
-        PageMerger merger = new PageMerger(query);
-        Stream.of(pages).forEach(page -> merger.add(page.items(), page.end()));
-        return merger.page();
+        PageMerger<ListedKey> merger = new PageMerger<>(query);
+        Stream.of(pages).forEach(page -> merger.add(page.listedKeys(), page.end()));
+        return PageMerger.pageOf(merger);
     }
 
     private static List<String> keys(KeyListing.Page page) {
@@ -91,10 +93,10 @@ final class PageMergerTest {
 
     @Test
     void aPageWithoutItemsCanEndTheOthers() {
-        PageMerger merger = new PageMerger(query(10, false, PLENTY));
-        merger.add(listed(false, "a", "c").items(), Optional.empty());
+        PageMerger<ListedKey> merger = new PageMerger<>(query(10, false, PLENTY));
+        merger.add(listed(false, "a", "c").listedKeys(), Optional.empty());
         merger.add(List.of(), Optional.of(Bytes.utf8("b")));
-        assertEquals(List.of("a"), keys(merger.page()));
-        assertTrue(merger.page().more());
+        assertEquals(List.of("a"), keys(PageMerger.pageOf(merger)));
+        assertTrue(PageMerger.pageOf(merger).more());
     }
 }

@@ -19,7 +19,7 @@ class ChangeBufferTest {
     private static final Ballot NEXT = Ballot.of(2, 1, 2);
     private static final Ballot LATER = Ballot.of(3, 1, 3);
     private static final int PLENTY = 1 << 20;
-    private static final WatchFeed.Limits THREE = new WatchFeed.Limits(3, PLENTY, 0);
+    private static final WatchFeed.Limits THREE = new WatchFeed.Limits(3, PLENTY, 0, WatchFeed.Limits.RESPONSE_BYTES);
 
     private final ChangeBuffer buffer = new ChangeBuffer(LimitRegistry.unread(), THREE, OWN, 10);
 
@@ -166,7 +166,8 @@ class ChangeBufferTest {
 
     @Test
     void evictsBySize() {
-        ChangeBuffer small = new ChangeBuffer(LimitRegistry.unread(), new WatchFeed.Limits(100, 200, 0), OWN, 10);
+        ChangeBuffer small = new ChangeBuffer(
+                LimitRegistry.unread(), new WatchFeed.Limits(100, 200, 0, WatchFeed.Limits.RESPONSE_BYTES), OWN, 10);
         for (int sequence = 11; sequence < 50; sequence++) {
             small.add(change("key" + sequence, OWN, sequence));
         }

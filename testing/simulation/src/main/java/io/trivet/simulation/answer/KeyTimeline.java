@@ -47,7 +47,8 @@ final class KeyTimeline {
     }
 
     private static List<Step> unexpired(List<Step> steps, long time) {
-        steps.removeIf(step -> step.state.expiry().filter(end -> end.latest() < time).isPresent());
+        steps.removeIf(
+                step -> step.state.expiry().filter(end -> end.latest() < time).isPresent());
         return steps;
     }
 

@@ -82,14 +82,18 @@ final class PageRules {
         } else if (selection.folderOf(key).isPresent()) {
             return entry.equals(ShownEntry.folder(nameOf(key)));
         }
-        return entry.type() != ShownEntry.Type.FOLDER && selection.shows(state) && state.isShownBy(entry, page.fields());
+        return entry.type() != ShownEntry.Type.FOLDER
+                && selection.shows(state)
+                && state.isShownBy(entry, page.fields());
     }
 
     /** Like {@link #checkKeys}, but all keys must have had their states at one moment, and no transaction is split. */
     Optional<String> checkOneMoment(long from, long until) {
         // If any moment fits, then so does the one at which the last of its states began.
         Set<Long> moments = new TreeSet<>();
-        fitting.values().forEach(steps -> steps.forEach(step -> moments.add(Math.max(from, step.state().earliest()))));
+        fitting.values()
+                .forEach(steps -> steps.forEach(
+                        step -> moments.add(Math.max(from, step.state().earliest()))));
         List<String> reasons = new ArrayList<>();
         for (long moment : moments) {
             Optional<String> reason = checkKeys(moment, moment).or(() -> checkTransactions(from, until));
@@ -106,14 +110,19 @@ final class PageRules {
         Set<String> missing = new HashSet<>();
         fitting.forEach((key, fits) -> {
             List<Step> possible = covered.get(key).possible(from, until);
-            applied.addAll(transactionsOf(possible, step -> step.rank() <= fits.getFirst().rank()));
-            missing.addAll(transactionsOf(possible, step -> step.rank() > fits.getLast().rank()));
+            applied.addAll(transactionsOf(
+                    possible, step -> step.rank() <= fits.getFirst().rank()));
+            missing.addAll(transactionsOf(
+                    possible, step -> step.rank() > fits.getLast().rank()));
         });
         return Optional.of("a transaction is split").filter(text -> !Collections.disjoint(applied, missing));
     }
 
     private static List<String> transactionsOf(List<Step> steps, Predicate<Step> test) {
-        return steps.stream().filter(test).flatMap(step -> step.state().transaction().stream()).toList();
+        return steps.stream()
+                .filter(test)
+                .flatMap(step -> step.state().transaction().stream())
+                .toList();
     }
 
     /** Call this after a check has passed. No later request may show less than the oldest state that fits. */

@@ -41,7 +41,8 @@ public record TrueState(
     boolean isShownBy(ShownEntry entry, Set<String> wanted) {
         return isPresent() == (entry.type() == ShownEntry.Type.KEY)
                 && wanted.containsAll(entry.fields().keySet())
-                && wanted.stream().allMatch(name -> fits(fields.get(name), entry.fields().get(name)));
+                && wanted.stream()
+                        .allMatch(name -> fits(fields.get(name), entry.fields().get(name)));
     }
 
     @SuppressWarnings("unchecked")

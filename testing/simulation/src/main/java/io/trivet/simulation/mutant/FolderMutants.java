@@ -63,7 +63,8 @@ final class FolderMutants {
             Mutant.of(
                     "list-with-a-witness: a witness leaves out an intent without a value",
                     Scenario.LIST_OF_LOST_INTENT,
-                    in("CrossCheck").replace(".isWitnessedBy(query))", ".isWitnessedBy(query) && item.version() > 0)")),
+                    in("CrossCheck")
+                            .replace(".isWitnessedBy(query))", ".isWitnessedBy(query) && item instanceof ListedKey)")),
             Mutant.of(
                     "list-with-a-witness: a page goes on beyond the page of its witness",
                     Scenario.SHORT_PAGE_OF_WITNESS,
@@ -96,6 +97,14 @@ final class FolderMutants {
                     "list-with-a-witness: a list waits for a frozen witness",
                     Scenario.LIST_WITH_FROZEN_WITNESS,
                     in("WitnessChoice").remove("avoidedUntil.put(worker, scheduler.nowMillis() + AVOID_MILLIS);")),
+            Mutant.of(
+                    "read-doubtful-keys: a lane without leaders leaves out its disputed keys",
+                    Scenario.RESIGNATION_DURING_DISPUTE,
+                    in("LaneScan").insertAfter("if (!request.disputed().isEmpty()", " && !leaders.isEmpty()")),
+            Mutant.of(
+                    "folder-needs-whole-lane: a list with a delimiter repeats only some partitions of a lane",
+                    Scenario.FOLDER_OF_TWO_LEADERS,
+                    in("CrossCheck").replace("step.query().span().hasDelimiter()", "false")),
             Mutant.of(
                     "pages-skip-no-key: a list asks one leader for keys outside a group",
                     in("ClusterKeyListing")

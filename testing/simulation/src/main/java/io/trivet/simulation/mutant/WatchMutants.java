@@ -33,6 +33,10 @@ final class WatchMutants {
                     Scenario.WATCH_OF_UNVERIFIED_LEADER,
                     in("WatchFeed").remove("&& leader.leadership().isVerified()")),
             Mutant.of(
+                    "full-response-keeps-ballot: a full response claims the newest ballot",
+                    Scenario.FULL_RESPONSE_THEN_FAILOVER,
+                    in("ChangeBuffer").replace("buffered.getValue().stamp().ballot()", "lastBallot")),
+            Mutant.of(
                     "poll-again-for-new-prefix: a response without a new prefix counts",
                     Scenario.POLL_WITHOUT_NEW_PREFIX,
                     in("ChangePoller").remove("&& !lacksKeys")),

@@ -41,7 +41,8 @@ final class NodeSettings {
         this.smallLimits = smallLimits;
         this.hasZones = profile.kind() == RunProfile.Kind.HEALING && random.oneIn(3);
         this.backupsOverflow = random.oneIn(5);
-        this.watchLimits = new WatchFeed.Limits(random.between(1, 6), 256 << 10, random.oneIn(2) ? 0 : 64);
+        this.watchLimits = new WatchFeed.Limits(
+                random.between(1, 6), 256 << 10, random.oneIn(2) ? 0 : 64, WatchFeed.Limits.RESPONSE_BYTES);
         this.json = new JsonObject()
                 .put("MAP_VOTERS", "w0,w1,w2")
                 .put("PARTITIONS", profile.shape().partitions())
@@ -82,7 +83,8 @@ final class NodeSettings {
         LaneEnvironment.Tuning tuning = real.tuning();
         if (!profile.hasRealLimits()) {
             long backupBytes = backupsOverflow ? TINY_BACKUP_BYTES : tuning.backupKeyBytes();
-            tuning = new LaneEnvironment.Tuning(STALL_MILLIS, RECONNECT_MILLIS, backupBytes, links, consensus());
+            tuning = new LaneEnvironment.Tuning(
+                    STALL_MILLIS, RECONNECT_MILLIS, backupBytes, tuning.listPageBytes(), links, consensus());
         }
         // A site's only worker would otherwise wait for other workers after each start.
         boolean isAlone = profile.shape().workers() == 1;

@@ -47,7 +47,8 @@ import java.util.UUID;
 
 /** Models one worker of a {@link ScriptedCluster}: its database and the process that receives its messages. */
 final class ScriptedWorker {
-    static final WatchFeed.Limits WATCH_LIMITS = new WatchFeed.Limits(4, 1 << 20, 1 << 10);
+    static final WatchFeed.Limits WATCH_LIMITS =
+            new WatchFeed.Limits(4, 1 << 20, 1 << 10, WatchFeed.Limits.RESPONSE_BYTES);
 
     private final ScriptedCluster cluster;
     private final int number;
@@ -240,7 +241,8 @@ final class ScriptedWorker {
                 cluster::gateway,
                 new SimScheduler(cluster.time(), 0, clock),
                 LimitRegistry.unread(),
-                cluster.settings());
+                cluster.settings(),
+                LaneKeyListing.DEFAULT_PAGE_BYTES);
     }
 
     static LaneQuery allKeys(long snapshotId) {

@@ -2,10 +2,12 @@ package io.trivet.core.consensus.protocol;
 
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.DoubtfulKey;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
+import io.trivet.core.data.ScannedKey;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;
 import io.vertx.core.Future;
@@ -81,7 +83,7 @@ public interface ReplicaStorage {
     /**
      * Lists the keys with values in order across the partitions. Keys that expired recently, and after the span's
      * cutoff, are included, because only the leader may decide that a key has expired. A key with an intent is
-     * {@linkplain ListedKey#doubtful doubtful}, with or without a value. The delimiter is ignored.
+     * a {@link DoubtfulKey}, with or without a value. The delimiter is ignored.
      *
      * @param witnessed the page also has the keys of these partitions, but without their values
      * @param valueBytes the page ends once its values reach this size; 0 lists no values
@@ -148,9 +150,17 @@ public interface ReplicaStorage {
     }
 
     /** One page of a listing. */
-    record ListPage(List<ListedKey> items, boolean hasMore) {
+    record ListPage(List<ScannedKey> items, boolean hasMore) {
         public ListPage {
             items = List.copyOf(items);
+        }
+
+        /** Leaves out the doubtful keys. */
+        public List<ListedKey> listedKeys() {
+            return items.stream()
+                    .filter(ListedKey.class::isInstance)
+                    .map(ListedKey.class::cast)
+                    .toList();
         }
 
         public Bytes lastKey() {

@@ -10,6 +10,7 @@ import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.ScannedKey;
 import io.trivet.core.quota.PartitionUse;
 import io.trivet.core.quota.QuotaAllowance;
 import io.trivet.core.quota.QuotaRule;
@@ -193,14 +194,16 @@ final class PrefixCounter implements WriteObservers.Observer {
         private boolean isComplete;
 
         Future<Optional<KeySpan>> addPage(ReplicaStorage.ListPage page) {
-            for (ListedKey item : page.items()) {
+            for (ScannedKey item : page.items()) {
                 // The stored row may not be chosen yet, and a list gives no size for a key with an intent.
-                use = use.plus(knownUse(item.key()).orElse(QuotaUse.of(item)));
-                exactUntil = Math.min(exactUntil, expiryOf(item));
+                QuotaUse stored = item instanceof ListedKey listed ? QuotaUse.of(listed) : QuotaUse.NONE;
+                use = use.plus(knownUse(item.key()).orElse(stored));
             }
+            List<ListedKey> listed = page.listedKeys();
+            listed.forEach(item -> exactUntil = Math.min(exactUntil, expiryOf(item)));
             isComplete = !page.hasMore();
             uncounted = uncounted.filter(span -> page.hasMore()).map(span -> span.afterKey(page.lastKey()));
-            return deleteExpired(page.items()).map(uncounted);
+            return deleteExpired(listed).map(uncounted);
         }
 
         void add(Bytes key, QuotaUse change) {

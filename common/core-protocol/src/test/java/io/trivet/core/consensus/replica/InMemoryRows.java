@@ -7,10 +7,12 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.AcceptorState;
 import io.trivet.core.consensus.protocol.ReplicaStorage.CommitResult;
 import io.trivet.core.consensus.protocol.UnreadableRowException;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.DoubtfulKey;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.ScannedKey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -150,37 +152,37 @@ public final class InMemoryRows {
     public ReplicaStorage.ListPage list(
             List<Integer> led, List<Integer> witnessed, KeySpan span, int limit, long valueBytes) {
         List<Integer> numbers = Stream.concat(led.stream(), witnessed.stream()).toList();
-        List<ListedKey> all = numbers.stream()
+        List<ScannedKey> all = numbers.stream()
                 .flatMap(partition -> listed(partition, span, valueBytes > 0 && led.contains(partition)))
-                .sorted(Comparator.comparing(ListedKey::key, span.order()))
+                .sorted(Comparator.comparing(ScannedKey::key, span.order()))
                 .toList();
         int count = 0;
         for (long bytes = 0; count < Math.min(limit, all.size()) && (valueBytes == 0 || bytes < valueBytes); count++) {
-            ListedKey item = all.get(count);
+            ScannedKey item = all.get(count);
             numbers.forEach(partition -> requireReadable(partition, item.key()));
             bytes += item.bytes() - item.key().length();
         }
         return new ReplicaStorage.ListPage(all.subList(0, count), count < all.size());
     }
 
-    private Stream<ListedKey> listed(int partition, KeySpan span, boolean withValues) {
+    private Stream<ScannedKey> listed(int partition, KeySpan span, boolean withValues) {
         return entries(partition).stream()
                 .filter(entry -> span.contains(entry.key()))
                 .filter(entry -> !isLeftOut(entry.row().state(), span))
                 .flatMap(entry -> entry.row().state().intent().isPresent()
-                        ? Stream.of(ListedKey.doubtful(entry.key()))
+                        ? Stream.of(new DoubtfulKey(entry.key()))
                         : span.itemOf(entry.key(), entry.row(), withValues).stream());
     }
 
     public ReplicaStorage.ListPage listRows(int partition, KeySpan span, int limit) {
-        List<ListedKey> all = entries(partition).stream()
+        List<ScannedKey> all = entries(partition).stream()
                 .filter(entry -> span.contains(entry.key()))
                 .limit(limit + 1L)
-                .map(entry -> entry.row().state().intent().isPresent()
-                        ? ListedKey.doubtful(entry.key())
+                .<ScannedKey>map(entry -> entry.row().state().intent().isPresent()
+                        ? new DoubtfulKey(entry.key())
                         : ListedKey.withHistory(entry.key(), entry.row().state()))
                 .toList();
-        List<ListedKey> page = all.subList(0, Math.min(limit, all.size()));
+        List<ScannedKey> page = all.subList(0, Math.min(limit, all.size()));
         page.forEach(item -> requireReadable(partition, item.key()));
         return new ReplicaStorage.ListPage(page, all.size() > limit);
     }

@@ -20,6 +20,7 @@ import io.trivet.core.consensus.protocol.ReplicaStorage.RowStatus;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.CommitInfo;
+import io.trivet.core.data.DoubtfulKey;
 import io.trivet.core.data.Intent;
 import io.trivet.core.data.IntentAndDecisions;
 import io.trivet.core.data.KeySpan;
@@ -27,6 +28,7 @@ import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
+import io.trivet.core.data.ScannedKey;
 import io.trivet.core.data.StoredHistory;
 import io.trivet.core.data.TestRows;
 import io.trivet.core.quota.QuotaUse;
@@ -119,8 +121,8 @@ public abstract class StorageContract {
         KeySpan all = KeySpan.of(Bytes.EMPTY, Bytes.EMPTY);
 
         for (int valueBytes : new int[] {0, 1_000}) {
-            List<ListedKey> expected = Stream.concat(
-                            Stream.of("a", "b", "c", "d").map(Bytes::utf8).map(ListedKey::doubtful),
+            List<ScannedKey> expected = Stream.<ScannedKey>concat(
+                            Stream.of("a", "b", "c", "d").map(Bytes::utf8).map(DoubtfulKey::new),
                             ListedKey.of(plain.key(), plain.row(), valueBytes > 0).stream())
                     .toList();
             for (KeySpan span : List.of(all, all.andDeletedKeys())) {
@@ -139,7 +141,7 @@ public abstract class StorageContract {
         ReplicaStorage.ListPage page = await(store().listRows(P, KeySpan.of(Bytes.EMPTY, Bytes.utf8("a")), 2));
         assertEquals(
                 List.of(new QuotaUse(1, 4, 0, 0, 0), new QuotaUse(0, 1, 0, 1, 1)),
-                page.items().stream().map(QuotaUse::of).toList());
+                page.listedKeys().stream().map(QuotaUse::of).toList());
         assertTrue(page.hasMore());
     }
 

@@ -32,8 +32,10 @@ import org.junit.jupiter.api.Test;
 /** Tests the watch feed of a real leader. */
 class WatchFeedTest {
     private final ThreeReplicas cluster = new ThreeReplicas();
-    private final WatchFeed feed =
-            new WatchFeed(cluster.scheduler, LimitRegistry.unread(), new WatchFeed.Limits(20, 1 << 20, 100));
+    private final WatchFeed feed = new WatchFeed(
+            cluster.scheduler,
+            LimitRegistry.unread(),
+            new WatchFeed.Limits(20, 1 << 20, 100, WatchFeed.Limits.RESPONSE_BYTES));
     private long id;
 
     @BeforeEach
