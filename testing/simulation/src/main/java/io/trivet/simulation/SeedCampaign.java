@@ -1,5 +1,8 @@
 package io.trivet.simulation;
 
+import io.trivet.simulation.workload.SimList;
+import java.util.ArrayList;
+import java.util.List;
 import io.trivet.simulation.mutant.Simulator;
 import io.trivet.simulation.node.Simulation;
 import io.trivet.simulation.run.RunCounters;
@@ -12,6 +15,7 @@ import java.util.function.LongPredicate;
 final class SeedCampaign {
     private static final int MAX_PRINTED_VIOLATIONS = 20;
 
+    private static final int MIN_RUNS_FOR_EACH_KIND = 100;
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final PrintWriter out;
@@ -53,7 +57,17 @@ final class SeedCampaign {
                         this::add)
                 .run(() -> out.println(progress(end)));
         printSummary();
-        return violations == 0;
+        return violations == 0 && hasJudgedEachKind();
+    }
+
+    /** A few seeds may lack a kind by chance. Linked sites have no lists. */
+    private boolean hasJudgedEachKind() {
+        List<String> kinds = new ArrayList<>(options.runOptions().sites() ? List.of() : SimList.KINDS);
+        kinds.addAll(options.runOptions().watched() ? List.of("event") : List.of());
+        kinds.addAll(options.runOptions().backedUp() ? List.of("backup") : List.of());
+        List<String> missing = total.runs < MIN_RUNS_FOR_EACH_KIND ? List.of() : total.answers.missing(kinds);
+        missing.forEach(kind -> out.println("No answer of the kind '" + kind + "' was judged during a change of leader."));
+        return missing.isEmpty();
     }
 
     private void add(RunResult result) {
@@ -82,6 +96,7 @@ final class SeedCampaign {
         double seconds = elapsedSeconds();
         double rate = total.runs / seconds;
         out.println("seeds " + firstSeed + ".." + (firstSeed + total.runs - 1) + ": " + total);
+        out.println(total.answers);
         if (!total.runsAtLimit.isEmpty()) {
             out.println("runs that have reached each limit: " + total.describeLimits());
         }

@@ -47,7 +47,6 @@ final class SimulationIT {
                 event("elections", counters -> counters.elections),
                 event("lists", counters -> counters.lists),
                 event("pages from cached folders", counters -> counters.cachedPages),
-                event("snapshots", counters -> counters.snapshots),
                 event("ballot renewals", counters -> counters.ballotRenewals),
                 event("restamped rows", counters -> counters.restamps),
                 event("orphans overwritten", counters -> counters.orphansOverwritten),

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -74,16 +73,16 @@ public final class WatchMirror {
         if (isListing) {
             return Optional.of("the list has not ended");
         }
-        SortedMap<String, KeyTimeline> selected = check.selected(selection);
-        Set<String> names = new TreeSet<>(selected.keySet());
-        names.addAll(copies.keySet());
-        for (String key : names) {
-            List<Step> newest = check.timeline(key).newest(now);
-            if (newest.stream().noneMatch(step -> isCopied(key, step.state()))) {
-                return Optional.of("the copy of " + key + " is " + copies.get(key) + " instead of " + newest);
-            }
-        }
-        return Optional.empty();
+        Set<String> keys = new TreeSet<>(check.selected(selection).keySet());
+        keys.addAll(copies.keySet());
+        return keys.stream().flatMap(key -> difference(key, now).stream()).findFirst();
+    }
+
+    public Optional<String> difference(String key, long now) {
+        List<Step> newest = check.timeline(key).newest(now);
+        return newest.stream().anyMatch(step -> isCopied(key, step.state()))
+                ? Optional.empty()
+                : Optional.of("the copy of " + key + " is " + copies.get(key) + " instead of " + newest);
     }
 
     /** A watcher need not hear of each tombstone of a key that it knows to be absent. */

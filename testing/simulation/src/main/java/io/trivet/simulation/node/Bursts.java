@@ -48,7 +48,7 @@ final class Bursts {
             cluster.time()
                     .schedule(random.below(3_000 * cluster.profile().times().stretch()), () -> {
                         if (!cluster.isHealed()) {
-                            send();
+                            cluster.whenNotPaused(this::send);
                         }
                     });
         }

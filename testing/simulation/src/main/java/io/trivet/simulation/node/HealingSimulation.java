@@ -256,5 +256,6 @@ public final class HealingSimulation {
         cluster.await(limitMillis, () -> nemesis.isQuiet() && check.problem().isEmpty());
         check.problem()
                 .ifPresent(problem -> cluster.invariants().report("stuck: " + problem + ": " + cluster.describe()));
+        workloads.checkWatchers();
     }
 }

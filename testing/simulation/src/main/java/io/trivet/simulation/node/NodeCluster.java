@@ -230,6 +230,12 @@ public final class NodeCluster extends TestedCluster {
         bus.heal();
     }
 
+    @Override
+    public void setPaused(boolean isPaused) {
+        super.setPaused(isPaused);
+        bus.setCalm(isPaused);
+    }
+
     /** The survivors of a recovery enter an epoch that no chosen map names yet. */
     void setMapQuorum(boolean exists) {
         hasMapQuorum = exists;

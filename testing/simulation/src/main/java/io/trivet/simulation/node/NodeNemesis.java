@@ -49,7 +49,7 @@ public final class NodeNemesis {
     public void start() {
         RunProfile.Faults faults = cluster.profile().faults();
         cluster.onNewMap(first -> {
-            if (random.oneIn(pace.newMapOdds())) {
+            if (!cluster.isPaused() && random.oneIn(pace.newMapOdds())) {
                 SimNode victim = random.oneIn(2) ? first : pickVictim();
                 cluster.time().schedule(random.below(random.oneIn(2) ? 12 : 1_000), () -> injectAny(victim));
             }
@@ -81,7 +81,9 @@ public final class NodeNemesis {
     private void repeat(int meanMillis, Runnable fault) {
         cluster.time().schedule(random.between(1, 2 * meanMillis), () -> {
             if (!cluster.isHealed()) {
-                fault.run();
+                if (!cluster.isPaused()) {
+                    fault.run();
+                }
                 repeat(meanMillis, fault);
             }
         });

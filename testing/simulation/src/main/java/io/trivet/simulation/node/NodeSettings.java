@@ -1,5 +1,6 @@
 package io.trivet.simulation.node;
 
+import io.trivet.core.listing.LaneKeyListing;
 import io.trivet.controller.ControllerVerticle;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.limit.LimitName;
@@ -32,6 +33,7 @@ final class NodeSettings {
     private final boolean hasZones;
     private final boolean backupsOverflow;
     private final WatchFeed.Limits watchLimits;
+    private final int listPageBytes;
     private final JsonObject json;
     private final SmallLimits smallLimits;
     private LinkSettings links = LinkSettings.DEFAULTS;
@@ -41,8 +43,10 @@ final class NodeSettings {
         this.smallLimits = smallLimits;
         this.hasZones = profile.kind() == RunProfile.Kind.HEALING && random.oneIn(3);
         this.backupsOverflow = random.oneIn(5);
-        this.watchLimits = new WatchFeed.Limits(
-                random.between(1, 6), 256 << 10, random.oneIn(2) ? 0 : 64, WatchFeed.Limits.RESPONSE_BYTES);
+        // A change counts about 80 bytes, and a listed key about 10.
+        int responseBytes = random.oneIn(2) ? random.between(1, 200) : WatchFeed.Limits.RESPONSE_BYTES;
+        this.watchLimits = new WatchFeed.Limits(random.between(1, 6), 256 << 10, random.oneIn(2) ? 0 : 64, responseBytes);
+        this.listPageBytes = random.oneIn(3) ? random.between(1, 40) : LaneKeyListing.DEFAULT_PAGE_BYTES;
         this.json = new JsonObject()
                 .put("MAP_VOTERS", "w0,w1,w2")
                 .put("PARTITIONS", profile.shape().partitions())
@@ -66,6 +70,10 @@ final class NodeSettings {
         links = ofSite;
     }
 
+    WatchFeed.Limits watchLimits() {
+        return watchLimits;
+    }
+
     boolean hasZones() {
         return hasZones;
     }
@@ -84,7 +92,7 @@ final class NodeSettings {
         if (!profile.hasRealLimits()) {
             long backupBytes = backupsOverflow ? TINY_BACKUP_BYTES : tuning.backupKeyBytes();
             tuning = new LaneEnvironment.Tuning(
-                    STALL_MILLIS, RECONNECT_MILLIS, backupBytes, tuning.listPageBytes(), links, consensus());
+                    STALL_MILLIS, RECONNECT_MILLIS, backupBytes, listPageBytes, links, consensus());
         }
         // A site's only worker would otherwise wait for other workers after each start.
         boolean isAlone = profile.shape().workers() == 1;
@@ -106,6 +114,6 @@ final class NodeSettings {
 
     @Override
     public String toString() {
-        return json + (hasZones ? " in zones " : " ") + smallLimits;
+        return json + (hasZones ? " in zones " : " ") + smallLimits + " " + watchLimits + ", pages of " + listPageBytes + " bytes";
     }
 }

@@ -66,7 +66,7 @@ final class RandomPlanner {
         }
         long now = cluster.time().now();
         int mean = cluster.profile().faults().changeIntervalMillis();
-        if (cluster.isHealed() || mean == 0 || now < nextChange) {
+        if (cluster.isCalm() || mean == 0 || now < nextChange) {
             return Optional.empty();
         }
         nextChange = now + random.below(2 * mean);
@@ -77,10 +77,10 @@ final class RandomPlanner {
         if (cluster.invariants().isSynced(partition, config.epoch())) {
             return Optional.of(config.completeChange());
         }
-        if (cluster.isHealed() && waitsForRetiredWorker(config)) {
+        if (cluster.isCalm() && waitsForRetiredWorker(config)) {
             return Optional.of(config.abortChange());
         }
-        if (random.oneIn(cluster.isHealed() ? 60 : 14)) {
+        if (random.oneIn(cluster.isCalm() ? 60 : 14)) {
             return random.oneIn(2)
                     ? Optional.of(config.abortChange())
                     : target(map, PartitionConfig.of(config.epoch(), config.voters()))

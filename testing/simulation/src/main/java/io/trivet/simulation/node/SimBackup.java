@@ -1,5 +1,13 @@
 package io.trivet.simulation.node;
 
+import io.trivet.simulation.answer.ShownEntry;
+import java.util.stream.IntStream;
+import java.util.stream.Collectors;
+import java.util.Set;
+import io.trivet.simulation.workload.SimAnswers;
+import io.trivet.simulation.answer.ShownPage;
+import io.trivet.simulation.answer.Selection;
+import io.trivet.simulation.answer.AnswerCheck;
 import io.trivet.core.backup.BackupDriver;
 import io.trivet.core.backup.BackupRequest;
 import io.trivet.core.backup.BackupSettings;
@@ -26,10 +34,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/**
- * Runs the real {@link BackupDriver} at a node. A complete backup enters the history as a read of each
- * key in the millisecond that the backup names. So the check for linearizability also checks the backup.
- */
+/** Runs the real {@link BackupDriver} at a node. A complete backup must show the millisecond that it names. */
 final class SimBackup implements BackupSink {
     /** Leaders with different clocks may disagree about a key that expires this soon. */
     private static final long EXPIRY_MARGIN_MILLIS = 100;
@@ -55,10 +60,12 @@ final class SimBackup implements BackupSink {
     Future<BackupDriver.Result> run(SeededRandom random) {
         UUID id = new UUID(0, random.nextLong());
         Bytes prefix = random.oneIn(6) ? cluster.key(cluster.transactions().isPresent() ? 1 : 0) : Bytes.EMPTY;
+        long invoked = cluster.nowMicros();
         return new BackupDriver(id, prefix, map.partitions().size(), leaders, this, time, settings)
                 .run()
-                .onSuccess(result -> addToHistory(prefix, result.momentMillis()))
+                .onSuccess(result -> check(prefix, invoked, result.momentMillis()))
                 .onFailure(cause -> {
+ cluster.answers().addFailure("backup");
                     if (!(cause instanceof BackupDriver.FailedException)) {
                         cluster.invariants().report("a backup failed with " + cause);
                     }
@@ -71,34 +78,42 @@ final class SimBackup implements BackupSink {
                 .onSuccess(raised -> cluster.fencing().onFloorRaised(floor));
     }
 
-    private void addToHistory(Bytes prefix, long wallClockMillis) {
+    private void check(Bytes prefix, long invoked, long wallClockMillis) {
         long micros = (wallClockMillis - time.wallClockMillis() + cluster.time().now()) * 1_000;
         cluster.counters().backups++;
-        SortedMap<Bytes, CallResult> reads = new TreeMap<>();
-        for (int number = 0; number < cluster.profile().shape().keys(); number++) {
-            Bytes key = cluster.key(number);
-            Optional<ListedKey> saved = updated.getOrDefault(key, Optional.ofNullable(copied.get(key)));
-            cluster.trace().add(() -> gateway + " has backed up " + key + " at " + micros / 1_000 + ": " + saved);
-            if (!key.startsWith(prefix)) {
-                saved.ifPresent(item -> cluster.invariants().report("a backup of " + prefix + " contains " + key));
-            } else if (saved.isEmpty() || saved.get().expiresAt() > wallClockMillis + EXPIRY_MARGIN_MILLIS) {
-                reads.put(
-                        key,
-                        saved.map(item -> CallResult.seen(item.value().orElseThrow(), item.etag(), item.version()))
-                                .orElse(CallResult.ABSENT));
-            }
-        }
-        if (cluster.transactions().isPresent()) {
-            // A transaction can take effect before the moment and commit after it. So a backup is not a read of all
-            // keys.
-            cluster.transactions().get().addBackup(new BackupCut(micros, micros + 999, reads));
+        SortedMap<Bytes, ListedKey> saved = new TreeMap<>(copied);
+        updated.forEach((key, item) -> saved.compute(key, (same, earlier) -> item.orElse(null)));
+        cluster.trace().add(() -> gateway + " has backed up at " + micros / 1_000 + ": " + saved.values());
+        // A backup may keep an expired value, which a restore leaves out. Leaders may disagree about such a value.
+        Set<String> expiring = saved.values().stream()
+                .filter(item -> item.key().startsWith(prefix) && item.expiresAt() <= wallClockMillis + EXPIRY_MARGIN_MILLIS)
+                .map(item -> SimAnswers.nameOf(item.key()))
+                .collect(Collectors.toSet());
+        Selection selection = Selection.of(prefix.text()).where(key -> !expiring.contains(key));
+        List<ShownEntry> entries = saved.values().stream()
+                .map(SimAnswers::entryOf)
+                .filter(entry -> !expiring.contains(entry.name()))
+                .toList();
+        ShownPage page = ShownPage.whole(selection, SimAnswers.fields(true), entries);
+        // The file of a backup does not have the time of a write.
+        page.fields().remove("time");
+        entries.forEach(entry -> entry.fields().remove("time"));
+        if (cluster.transactions().isEmpty()) {
+            cluster.answers().addSnapshot(new AnswerCheck.Request("backup", micros, micros + 999, gateway), page);
             return;
         }
-        CallHistory history = cluster.history();
-        reads.forEach((key, read) -> history.finish(
-                history.begin(key, OperationId.NONE, new Operation.Action.Get(), Precondition.NONE, micros),
-                read,
-                micros + 999));
+        // A transaction can take effect before the moment and be applied much later, so only a search finds the cut.
+        cluster.answers().addPage(new AnswerCheck.Request("backup", invoked, Long.MAX_VALUE, gateway), page);
+        SortedMap<Bytes, CallResult> reads = new TreeMap<>();
+        IntStream.range(0, cluster.profile().shape().keys())
+                .mapToObj(cluster::key)
+                .filter(key -> selection.contains(key.text()))
+                .forEach(key -> reads.put(key, readOf(saved.get(key))));
+        cluster.transactions().get().addBackup(new BackupCut(micros, micros + 999, reads));
+    }
+
+    private static CallResult readOf(ListedKey item) {
+        return item == null ? CallResult.ABSENT : CallResult.seen(item.value().orElseThrow(), item.etag(), item.version());
     }
 
     @Override

@@ -59,6 +59,10 @@ final class SimBus {
         network.heal();
     }
 
+    void setCalm(boolean calm) {
+        network.setCalm(calm);
+    }
+
     void cut(int from, int to, long millis) {
         if (from != to) {
             Link link = link(from, to);

@@ -1,5 +1,6 @@
 package io.trivet.simulation.node;
 
+import io.trivet.simulation.workload.SimAnswers;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.RestoredDatabaseCheck;
 import io.trivet.core.link.LinkRequestClient;
@@ -50,7 +51,7 @@ public final class SimNode implements ClientGateway {
         this.index = index;
         this.name = (isWorker ? "w" : "c") + index;
         this.configuration = cluster.settings().configure(name, index);
-        this.clock = new SimWallClock(cluster.clockError() + random.below(20), 0);
+        this.clock = new SimWallClock(cluster.clockError() + random.below(SimAnswers.CLOCK_SKEW_MILLIS), 0);
         if (isWorker) {
             replaceDisk();
         }

@@ -1,44 +1,47 @@
 package io.trivet.simulation.node;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
-import io.trivet.core.data.Operation;
-import io.trivet.core.data.Row;
-import io.trivet.core.data.RowStamp;
-import io.trivet.core.routing.GatewayRequest;
-import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.watch.Change;
 import io.trivet.core.watch.WatchCursor;
 import io.trivet.core.watch.WatchEvent;
 import io.trivet.core.watch.WatchFilter;
 import io.trivet.core.watch.WatchHub;
+import io.trivet.core.watch.WatchListener;
+import io.trivet.core.watch.WatchPosition;
+import io.trivet.simulation.answer.AnswerCheck;
+import io.trivet.simulation.answer.Selection;
+import io.trivet.simulation.answer.ShownEntry;
+import io.trivet.simulation.answer.WatchMirror;
 import io.trivet.simulation.run.SeededRandom;
-import io.trivet.simulation.workload.TestedCluster;
-import java.util.HashMap;
+import io.trivet.simulation.workload.SimAnswers;
+import io.trivet.simulation.workload.SimList;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
- * Mirrors a prefix by following the documented watch protocol. It lists the keys after a reset, applies changes, and
- * resumes at any gateway with its last event id.
- *
- * <p>Each change must have been chosen, and must not be older than the previous one. In the end, the mirror must equal
- * the cluster's state.
+ * Follows the documented watch protocol, and keeps a {@link WatchMirror} of a prefix. It lists the keys after a reset,
+ * applies changes, and resumes at any gateway with its last event id.
  */
 final class SimWatchClient {
+    private static final int PAGE_KEYS = 20;
+    private static final int RETRY_MILLIS = 50;
+    private static final int SLOW_READ_MILLIS = 150;
+
     private final NodeCluster cluster;
     private final SeededRandom random;
     private final int number;
-    private final Map<Bytes, RowStamp> localEtags = new TreeMap<>();
-    private final Map<Bytes, RowStamp> lastStamps = new HashMap<>();
+    private WatchMirror mirror;
     private Optional<String> resumeId = Optional.empty();
     private Optional<String> lastEventId = Optional.empty();
-    private Optional<Listing> listing = Optional.empty();
     private Optional<WatchHub.Subscription> subscription = Optional.empty();
     private Optional<SimWatchHub> hub = Optional.empty();
     private Bytes prefix = Bytes.EMPTY;
     private int connection;
+    private int listing;
     private SimNode gateway;
     private boolean stopped;
 
@@ -49,12 +52,6 @@ final class SimWatchClient {
         this.gateway = cluster.pickGateway(random);
     }
 
-    /** A listing in progress, and the changes received since it started. */
-    private static final class Listing {
-        private final Map<Bytes, Optional<RowStamp>> found = new TreeMap<>();
-        private final Map<Bytes, Optional<RowStamp>> since = new TreeMap<>();
-    }
-
     void start() {
         choosePrefix();
         connect();
@@ -62,15 +59,16 @@ final class SimWatchClient {
     }
 
     private void choosePrefix() {
-        prefix = random.oneIn(3)
-                ? Bytes.EMPTY
-                : cluster.key(random.below(cluster.profile().shape().keys()));
+        String key = cluster.key(random.below(cluster.profile().shape().keys())).text();
+        String text = random.pick(List.of("", "k", key, key.substring(0, key.length() - 1)));
+        prefix = Bytes.utf8(text);
         resumeId = Optional.empty();
-        localEtags.clear();
+        mirror = new WatchMirror(cluster.answers(), Selection.of(text));
     }
 
     void stop() {
         stopped = true;
+        listing++;
         subscription.ifPresent(WatchHub.Subscription::cancel);
     }
 
@@ -83,10 +81,10 @@ final class SimWatchClient {
         boolean lost = !gateway.time().isAlive()
                 || subscription.isEmpty()
                 || hub.filter(present -> present == gateway.process().watches()).isEmpty();
-        if (lost || random.oneIn(cluster.isHealed() ? 40 : 6)) {
+        if (lost || random.oneIn(cluster.isCalm() ? 40 : 6)) {
             subscription.ifPresent(WatchHub.Subscription::cancel);
             gateway = cluster.pickGateway(random);
-            if (!cluster.isHealed() && random.oneIn(4)) {
+            if (!cluster.isCalm() && random.oneIn(8)) {
                 choosePrefix();
             }
             connect();
@@ -94,39 +92,59 @@ final class SimWatchClient {
     }
 
     private void connect() {
-        int thisConnection = ++connection;
-        lastStamps.clear();
+        mirror.onConnected();
+        lastEventId = resumeId;
         hub = Optional.of(gateway.process().watches());
         Optional<WatchCursor> since = resumeId.map(this::parseCursor);
-        cluster.trace()
-                .add(() -> this + " watches " + prefix + " at " + gateway
-                        + (since.isPresent() ? " " + since.get().positions() : ""));
-        subscription = hub.get().watch(new WatchFilter(prefix, random.oneIn(2)), since, event -> {
-            if (thisConnection == connection) {
-                onEvent(event);
-            }
-        });
         if (since.isEmpty()) {
-            // A listing made for the previous stream is not valid for a fresh one.
-            listing = Optional.empty();
+            // A list that was started for the previous stream is not valid for a fresh one.
+            listing++;
+        }
+        cluster.trace().add(() -> this + " watches " + prefix + " at " + gateway + " " + since.map(WatchCursor::positions));
+        WatchFilter filter = new WatchFilter(prefix, random.oneIn(2));
+        subscription = hub.get().watch(filter, since, new Stream(++connection, filter.includeValues()));
+    }
+
+    private final class Stream implements WatchListener {
+        private final int ownConnection;
+        private final boolean withValues;
+
+        Stream(int ownConnection, boolean withValues) {
+            this.ownConnection = ownConnection;
+            this.withValues = withValues;
+        }
+
+        @Override
+        public void onEvent(WatchEvent event) {
+            if (ownConnection != connection) {
+                return;
+            }
+            cluster.counters().watchEvents++;
+            switch (event) {
+                case WatchEvent.Changed changed -> changed.changes().forEach(change -> onChange(change, withValues));
+                case WatchEvent.Ready ready -> {
+                    cluster.counters().resumed += ready.resumed() ? 1 : 0;
+                    onCursor(ready.id(), !ready.resumed());
+                }
+                case WatchEvent.Reset reset -> {
+                    cluster.counters().resets++;
+                    onCursor(reset.id(), true);
+                }
+                case WatchEvent.Checkpoint mark -> onCursor(mark.id(), false);
+                // The HTTP layer does not pass on a gap, because a reset follows. The others carry no data.
+                case WatchEvent.Gap _, WatchEvent.KeepAlive _, WatchEvent.End _, WatchEvent.Unavailable _ -> {}
+            }
+        }
+
+        /** The first client reads slowly until the faults end. */
+        @Override
+        public boolean isWritable() {
+            return number > 0 || cluster.isHealed() || cluster.time().now() / SLOW_READ_MILLIS % 2 == 0;
         }
     }
 
-    private void onEvent(WatchEvent event) {
-        cluster.counters().watchEvents++;
-        if (event instanceof WatchEvent.Changed changed) {
-            changed.changes().forEach(this::onChange);
-        } else if (event instanceof WatchEvent.Ready ready) {
-            if (ready.resumed()) {
-                cluster.counters().resumed++;
-            }
-            onCursor(ready.id(), !ready.resumed());
-        } else if (event instanceof WatchEvent.Reset reset) {
-            cluster.counters().resets++;
-            onCursor(reset.id(), true);
-        } else if (event instanceof WatchEvent.Checkpoint mark) {
-            onCursor(mark.id(), false);
-        }
+    private Map<Integer, WatchPosition> positionsOf(String id) {
+        return parseCursor(id).positions();
     }
 
     private WatchCursor parseCursor(String text) {
@@ -134,97 +152,61 @@ final class SimWatchClient {
     }
 
     private void onCursor(String newId, boolean mustList) {
-        cluster.trace().add(() -> this + " receives " + parseCursor(newId).positions() + (mustList ? ", lists" : ""));
+        cluster.trace().add(() -> this + " receives " + positionsOf(newId) + (mustList ? ", lists" : ""));
         cluster.digest().addWatchCursor(number, newId, mustList);
         if (mustList) {
-            list();
+            mirror.onListStarted();
+            list(++listing, Optional.empty(), new ArrayList<>());
         }
-        // Do not resume from this id until the listing is complete. The id assumes that we have the listed keys.
+        // Do not resume from this id until the list is complete. The id assumes that we have the listed keys.
         lastEventId = Optional.of(newId);
-        if (listing.isEmpty()) {
+        if (!mirror.isListing()) {
             resumeId = lastEventId;
+            positionsOf(newId).forEach(this::checkCovered);
         }
     }
 
-    private void onChange(Change change) {
-        int partition = cluster.map().partitionOf(change.key().array());
+    /** A position covers all lower ballots. A wrong one loses a change only if a failover follows, which is rare. */
+    private void checkCovered(int partition, WatchPosition position) {
+        for (int i = 0; i < cluster.profile().shape().keys(); i++) {
+            Bytes key = cluster.key(i);
+            cluster.invariants()
+                    .newestChosenRow(partition, key)
+                    .filter(row -> key.startsWith(prefix) && row.stamp().ballot().isBelow(position.ballot()))
+                    .filter(row -> row.state().expiresAt() == KeyState.NEVER)
+                    .flatMap(row -> mirror.difference(key.text(), cluster.nowMicros()))
+                    .ifPresent(text -> cluster.invariants().report(this + " has an id for " + position + ", but " + text));
+        }
+    }
+
+    private void onChange(Change change, boolean withValues) {
         cluster.trace().add(() -> this + " receives " + change);
         cluster.digest().addWatchChange(number, change);
-        if (!cluster.invariants().isChosen(partition, change.key(), change.stamp())) {
-            cluster.invariants().report("watch: " + this + " received an unchosen change: " + change);
-        }
-        RowStamp before = lastStamps.getOrDefault(change.key(), RowStamp.NONE);
-        if (before.isAbove(change.stamp())) {
-            cluster.invariants().report("watch: " + this + " receives " + change + " after " + before);
-        }
-        lastStamps.put(change.key(), change.stamp());
-        Optional<RowStamp> state =
-                change.kind() == Change.Kind.PUT ? Optional.of(change.metadata().etag()) : Optional.empty();
-        listing.ifPresentOrElse(present -> present.since.put(change.key(), state), () -> apply(change.key(), state));
+        boolean hasValue = withValues && change.metadata().size() <= cluster.settings().watchLimits().maxValueBytes();
+        long now = cluster.nowMicros();
+        mirror.onEvent(new AnswerCheck.Request("event", now, now, this), SimAnswers.entryOf(change), SimAnswers.fields(hasValue, "stamp", "kind"));
     }
 
-    private void apply(Bytes key, Optional<RowStamp> state) {
-        state.filter(etag -> key.startsWith(prefix) && !key.startsWith(TestedCluster.BURST_PREFIX))
-                .ifPresentOrElse(etag -> localEtags.put(key, etag), () -> localEtags.remove(key));
-    }
-
-    private void list() {
-        Listing started = new Listing();
-        listing = Optional.of(started);
-        for (int key = 0; key < cluster.profile().shape().keys(); key++) {
-            read(started, cluster.key(key));
-        }
-    }
-
-    private void read(Listing started, Bytes key) {
-        if (listing.filter(present -> present == started).isEmpty()) {
+    private void list(int ownListing, Optional<Bytes> after, List<ShownEntry> entries) {
+        if (ownListing != listing) {
             return;
         }
-        SimNode through = cluster.pickGateway(random);
-        boolean[] answered = {false};
-        through.submit(GatewayRequest.of(key, new Operation.Action.Get())).onSuccess(result -> {
-            if (!answered[0] && result instanceof GatewayResult.Found found) {
-                answered[0] = true;
-                onRead(started, key, found.row());
-            }
-        });
-        cluster.time().schedule(1_000, () -> {
-            if (!answered[0]) {
-                answered[0] = true;
-                read(started, key);
-            }
-        });
-    }
-
-    private void onRead(Listing started, Bytes key, Optional<Row> row) {
-        started.found.put(key, row.map(Row::state).map(KeyState::etag));
-        boolean present = listing.filter(one -> one == started).isPresent();
-        if (present && started.found.size() == cluster.profile().shape().keys()) {
-            listing = Optional.empty();
-            resumeId = lastEventId;
-            started.found.forEach(this::apply);
-            started.since.forEach(this::apply);
-        }
+        new SimList(cluster, random, KeySpan.of(prefix, Bytes.EMPTY), PAGE_KEYS, false, false)
+                .page(after)
+                .onFailure(cause -> cluster.time().schedule(RETRY_MILLIS, () -> list(ownListing, after, entries)))
+                .onSuccess(page -> {
+                    entries.addAll(page.entries());
+                    if (page.hasNext()) {
+                        list(ownListing, Optional.of(Bytes.utf8(page.lastName())), entries);
+                    } else if (ownListing == listing) {
+                        mirror.onListed(entries, page.fields());
+                        resumeId = lastEventId;
+                    }
+                });
     }
 
     Optional<String> difference() {
-        Map<Bytes, RowStamp> expected = chosenEtags();
-        if (listing.isEmpty() && expected.equals(localEtags)) {
-            return Optional.empty();
-        }
-        return Optional.of("watch: " + this + (listing.isPresent() ? " (still listing)" : "") + " has " + localEtags
-                + " at the end, but the cluster has " + expected);
-    }
-
-    private Map<Bytes, RowStamp> chosenEtags() {
-        Map<Bytes, RowStamp> etags = new TreeMap<>();
-        for (int i = 0; i < cluster.profile().shape().keys(); i++) {
-            Bytes key = cluster.key(i);
-            cluster.newestChosenRow(key)
-                    .filter(row -> !row.isTombstone() && key.startsWith(prefix))
-                    .ifPresent(row -> etags.put(key, row.state().etag()));
-        }
-        return etags;
+        return mirror.difference(cluster.nowMicros()).map(text -> this + " of '" + prefix + "' is not current: " + text);
     }
 
     @Override

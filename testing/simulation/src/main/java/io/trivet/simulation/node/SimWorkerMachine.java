@@ -119,7 +119,7 @@ final class SimWorkerMachine implements WorkerMachine {
         RunProfile profile = cluster.profile();
         SimLatency latency = cluster.isHealed()
                 ? new SimLatency(main.random(), 0)
-                : new SimLatency(main.random(), profile.faults().stallChance(), profile.slowdown());
+                : new SimLatency(main.random(), profile.faults().stallChance(), profile.slowdown(), cluster::isPaused);
         SimLaneStore store = new SimLaneStore(
                 database, lane, time, latency, options, laneCommits.get(lane), this::checkVersionIsStored);
         if (stores.removeIf(SimStore::isDead)) {

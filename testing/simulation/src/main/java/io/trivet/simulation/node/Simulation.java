@@ -84,7 +84,7 @@ public final class Simulation {
             workloads.addDamage();
         }
         cluster.startClients(random);
-        cluster.runUntil((long) profile.slowdown() * MAX_RUN_MILLIS, cluster::areClientsDone);
+        workloads.runClients((long) profile.slowdown() * MAX_RUN_MILLIS, nemesis);
         nemesis.stop();
         cluster.runUntil(cluster.time().now() + SETTLE_MILLIS, () -> false);
         return checkResult();

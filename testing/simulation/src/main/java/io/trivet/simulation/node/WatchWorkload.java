@@ -23,12 +23,13 @@ final class WatchWorkload {
         clients.forEach(SimWatchClient::stop);
     }
 
-    boolean isDone() {
-        return difference().isEmpty();
-    }
-
-    /** Describes the first client whose mirror differs from the cluster's state. */
-    Optional<String> difference() {
-        return clients.stream().flatMap(client -> client.difference().stream()).findFirst();
+    /** Waits until each mirror has been current once. Values may expire meanwhile, so all at once could take long. */
+    Optional<String> awaitCurrent(NodeCluster cluster, long maxMillis) {
+        List<SimWatchClient> behind = new ArrayList<>(clients);
+        cluster.await(maxMillis, () -> {
+            behind.removeIf(client -> client.difference().isEmpty());
+            return behind.isEmpty();
+        });
+        return behind.stream().flatMap(client -> client.difference().stream()).findFirst();
     }
 }

@@ -1,5 +1,6 @@
 package io.trivet.simulation.node;
 
+import java.util.List;
 import io.trivet.core.limit.LimitName;
 import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.SeededRandom;
@@ -67,9 +68,36 @@ final class Workloads {
 
     /** Call this after the faults. */
     Optional<String> check() {
+        checkWatchers();
+        return cluster.invariants().violation().or(this::checkBackupCompletes);
+    }
+
+    /** Watchers must become current between the faults, or a later write would hide a lost event. */
+    void runClients(long untilMillis, NodeNemesis nemesis) {
+        int meanMillis = options.watched() ? random.pick(List.of(200, 800)) : 0;
+        while (options.watched() && cluster.time().now() < untilMillis / 2 && isRunning()) {
+            cluster.runUntil(cluster.time().now() + random.between(1, 2 * meanMillis), cluster::areClientsDone);
+            cluster.setPaused(true);
+            cluster.runUntil(untilMillis, nemesis::haveFaultsEnded);
+            if (cluster.profile().faults().stallChance() > 0) {
+                // A statement may stall for minutes.
+                cluster.nodes().forEach(node -> node.process().breakConnections());
+            }
+            checkWatchers();
+            cluster.setPaused(false);
+        }
+        cluster.runUntil(untilMillis, cluster::areClientsDone);
+    }
+
+    private boolean isRunning() {
+        return !cluster.areClientsDone() && cluster.invariants().violation().isEmpty();
+    }
+
+    /** Call this while no client writes. */
+    void checkWatchers() {
         // With fewer polls than gateways, a watcher may have to try several gateways before one is served.
-        cluster.await(isLowered(LimitName.WATCH_POLLS) ? 120_000 : 20_000, watchers::isDone);
-        return cluster.invariants().violation().or(watchers::difference).or(this::checkBackupCompletes);
+        watchers.awaitCurrent(cluster, isLowered(LimitName.WATCH_POLLS) ? 120_000 : 20_000)
+                .ifPresent(cluster.invariants()::report);
     }
 
     private Optional<String> checkBackupCompletes() {

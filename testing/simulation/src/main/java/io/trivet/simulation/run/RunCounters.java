@@ -1,5 +1,6 @@
 package io.trivet.simulation.run;
 
+import io.trivet.simulation.answer.AnswerCounts;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -15,7 +16,6 @@ public final class RunCounters {
     public long lists;
     public long failedLists;
     public long cachedPages;
-    public long snapshots;
     public long elections;
     public long ballotRenewals;
     public long chosen;
@@ -48,6 +48,8 @@ public final class RunCounters {
     public long upgrades;
     public long misfits;
 
+    public final AnswerCounts answers = new AnswerCounts();
+
     /** The number of runs in which each limit has refused work, by its label. */
     public final Map<String, Long> runsAtLimit = new TreeMap<>();
 
@@ -61,7 +63,7 @@ public final class RunCounters {
         lists += other.lists;
         failedLists += other.failedLists;
         cachedPages += other.cachedPages;
-        snapshots += other.snapshots;
+        answers.add(other.answers);
         elections += other.elections;
         ballotRenewals += other.ballotRenewals;
         chosen += other.chosen;

@@ -61,7 +61,7 @@ final class ScriptedCluster {
     }
 
     private final VirtualTime time = new VirtualTime();
-    private final Invariants invariants = new Invariants();
+    private final Invariants invariants = new Invariants((key, row) -> {});
 
     private final ScriptedGateway gateway = new ScriptedGateway(this);
     private final ConsensusSettings.Maintenance maintenance;

@@ -1,5 +1,6 @@
 package io.trivet.simulation.workload;
 
+import java.util.function.BiConsumer;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.consensus.replica.InMemoryRows;
 import io.trivet.core.data.Ballot;
@@ -52,9 +53,15 @@ public final class Invariants {
     private final Map<Integer, Set<Integer>> syncedEpochs = new HashMap<>();
     private final TreeMap<Long, ClusterMap> maps = new TreeMap<>();
     private BiFunction<Bytes, Row, Optional<String>> chosenRowCheck = (key, row) -> Optional.empty();
+    private final BiConsumer<Bytes, Row> firstChosen;
     private final DamageLog damage = new DamageLog();
     private WorkerSet declaredLost = WorkerSet.empty();
     private Optional<String> violation = Optional.empty();
+
+    /** @param firstChosen gets each row of a data partition once, when it is chosen */
+    public Invariants(BiConsumer<Bytes, Row> firstChosen) {
+        this.firstChosen = firstChosen;
+    }
 
     public Optional<String> violation() {
         return violation;
@@ -159,8 +166,7 @@ public final class Invariants {
         }
         Register register = new Register(partition, entry.key());
         Row row = entry.row();
-        SentRow sent = rows.computeIfAbsent(register, r -> new HashMap<>())
-                .computeIfAbsent(row.stamp(), s -> new SentRow(row));
+        SentRow sent = sentRow(register, row);
         Ballot promised = promises.getOrDefault(partition, Map.of()).getOrDefault(worker, Ballot.NONE);
         boolean below = row.stamp().ballot().isBelow(promised);
         // A sync copies the last good row without knowing whether it was chosen (rule sync-last-good-row).
@@ -172,15 +178,13 @@ public final class Invariants {
                         + name(partition, entry.key()) + " " + row);
             }
             // From now on, invariant 2 checks that no leader misses this row.
-            sent.chosen = true;
-            recordChosen(register, row);
+            recordChosen(register, sent);
         }
         sent.stored = sent.stored.with(worker);
         PartitionConfig config = configs.getOrDefault(partition, new TreeMap<>())
                 .get(row.stamp().ballot().epoch());
         if (!sent.chosen && config != null && Quorum.of(config).isReachedBy(sent.stored)) {
-            sent.chosen = true;
-            recordChosen(register, row);
+            recordChosen(register, sent);
         }
     }
 
@@ -200,13 +204,22 @@ public final class Invariants {
                 .anyMatch(quorum -> quorum.isReachedBy(sent.stored));
     }
 
-    private void recordChosen(Register register, Row row) {
+    private void recordChosen(Register register, SentRow sent) {
+        Row row = sent.row;
+        if (!sent.chosen && register.partition != ClusterMap.MAP_PARTITION) {
+            firstChosen.accept(register.key, row);
+        }
+        sent.chosen = true;
         if (register.partition != ClusterMap.MAP_PARTITION && !register.key.equals(PartitionMetadata.KEY)) {
             chosenRowCheck.apply(register.key, row).ifPresent(this::report);
         }
         if (!isPurged(register, row)) {
             newestChosen.merge(register, row, (a, b) -> b.stamp().isAbove(a.stamp()) ? b : a);
         }
+    }
+
+    private SentRow sentRow(Register register, Row row) {
+        return rows.computeIfAbsent(register, r -> new HashMap<>()).computeIfAbsent(row.stamp(), s -> new SentRow(row));
     }
 
     private boolean isPurged(Register register, Row row) {
@@ -234,12 +247,7 @@ public final class Invariants {
             report("invariant 2: the leader under " + ballot + " knows " + name(partition, key) + " as "
                     + known.map(Row::toString).orElse("absent") + ", but " + chosen + " was chosen");
         }
-        known.ifPresent(row -> {
-            rows.computeIfAbsent(register, r -> new HashMap<>())
-                    .computeIfAbsent(row.stamp(), s -> new SentRow(row))
-                    .chosen = true;
-            recordChosen(register, row);
-        });
+        known.ifPresent(row -> recordChosen(register, sentRow(register, row)));
         boolean resurrected = known.isPresent()
                 && known.get().state().isPresent()
                 && !key.equals(PartitionMetadata.KEY)
@@ -271,13 +279,6 @@ public final class Invariants {
                         + entry.row() + ", which " + lacking + " lack");
             }
         }
-    }
-
-    public boolean isChosen(int partition, Bytes key, RowStamp stamp) {
-        return Optional.ofNullable(rows.getOrDefault(new Register(partition, key), Map.of())
-                        .get(stamp))
-                .filter(sent -> sent.chosen)
-                .isPresent();
     }
 
     /** Returns empty if the key was purged or never written. */

@@ -1,5 +1,6 @@
 package io.trivet.simulation.workload;
 
+import io.trivet.simulation.answer.AnswerCheck;
 import io.trivet.core.data.Author;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
@@ -42,7 +43,7 @@ final class SimClient {
             return;
         }
         if (random.oneIn(cluster.transactions().isPresent() ? OPERATIONS_PER_LIST / 4 : OPERATIONS_PER_LIST)) {
-            new SimList(cluster, cluster.pickGateway(random)).run(random).onSuccess(listed -> think());
+            SimList.runAny(cluster, random).onSuccess(listed -> think());
             return;
         }
         RandomOperations.Choice choice = RandomOperations.choose(random, cluster, etags);
@@ -54,6 +55,7 @@ final class SimClient {
         private final RandomOperations.Choice choice;
         private final int number;
         private final String user;
+        private final long invoked = cluster.nowMicros();
         private final long fencingNumberBefore;
         private boolean ended;
         private int submissions;
@@ -102,6 +104,7 @@ final class SimClient {
             cluster.invariants().report("a read ends as unknown: " + operation.choice);
         }
         if (result instanceof GatewayResult.Done done) {
+            cluster.onWritten(operation.choice.key(), done.reply());
             end(operation, new CallResult.Wrote(done.reply()));
             etags.put(operation.choice.key(), done.reply().etag());
         } else if (result instanceof GatewayResult.Found found) {
@@ -115,6 +118,8 @@ final class SimClient {
 
     private CallResult read(PendingOperation operation, Optional<Row> row) {
         row.ifPresent(found -> etags.put(operation.choice.key(), found.state().etag()));
+        AnswerCheck.Request request = new AnswerCheck.Request("GET", operation.invoked, cluster.nowMicros(), operation.choice);
+        cluster.answers().addPage(request, SimAnswers.pageOf(operation.choice.key(), row));
         return CallResult.found(row);
     }
 
@@ -141,7 +146,6 @@ final class SimClient {
     }
 
     private void think() {
-        int think = cluster.profile().load().thinkMillis();
-        cluster.time().schedule(random.below(2 * think), this::nextOperation);
+        cluster.think(random, this::nextOperation);
     }
 }

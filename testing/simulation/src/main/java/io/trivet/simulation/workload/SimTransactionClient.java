@@ -191,6 +191,7 @@ final class SimTransactionClient {
                 sent.onDecided(decided, cluster.nowMicros());
                 decided.writes().forEach((key, reply) -> etags.put(key, reply.etag()));
                 if (decided.decision().isCommitted()) {
+ decided.writes().forEach(cluster::onWritten);
                     cluster.counters().committed++;
                 }
                 if (decided.replayed()) {
@@ -224,6 +225,6 @@ final class SimTransactionClient {
 
     private void end() {
         awaited++;
-        cluster.time().schedule(random.below(2 * cluster.profile().load().thinkMillis()), this::nextTransaction);
+        cluster.think(random, this::nextTransaction);
     }
 }

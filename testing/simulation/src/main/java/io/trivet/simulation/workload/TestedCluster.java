@@ -1,5 +1,8 @@
 package io.trivet.simulation.workload;
 
+import io.trivet.core.data.WriteReply;
+import io.trivet.core.data.Row;
+import io.trivet.simulation.answer.AnswerCheck;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
@@ -37,12 +40,14 @@ public abstract class TestedCluster {
     private final Optional<TransactionHistory> transactions;
     private final FencingCheck fencing = new FencingCheck();
     private final VersionCheck versions = new VersionCheck();
-    private final Invariants invariants = new Invariants();
+    private final Invariants invariants = new Invariants(this::onChosen);
     private final CallHistory history = new CallHistory();
+    private final AnswerCheck answers;
     private final RecentLists lists;
     private long lastValue;
     private int runningClients;
     private boolean healed;
+    private boolean paused;
 
     protected TestedCluster(
             VirtualTime time, RunProfile profile, RunTrace trace, RunCounters counters, boolean withTransactions) {
@@ -50,6 +55,7 @@ public abstract class TestedCluster {
         this.profile = profile;
         this.trace = trace;
         this.counters = counters;
+        this.answers = new AnswerCheck(counters.answers);
         this.digest = new RunDigest(time);
         this.lists = new RecentLists(profile.kind() == RunProfile.Kind.LISTS);
         this.transactions = withTransactions ? Optional.of(new TransactionHistory()) : Optional.empty();
@@ -57,6 +63,13 @@ public abstract class TestedCluster {
                 invariants.onChosenRow((key, row) -> SitePlan.isInternal(key) || key.startsWith(BURST_PREFIX)
                         ? Optional.empty()
                         : all.applied().onChosen(key, row).or(() -> versions.onChosen(key, row))));
+    }
+
+    /** An answer that shows an internal key is wrong, so the check must not know these keys. */
+    private void onChosen(Bytes key, Row row) {
+        if (!SitePlan.isInternal(key)) {
+            answers.addState(SimAnswers.nameOf(key), SimAnswers.stateOf(row, nowMicros()));
+        }
     }
 
     /** Returns the gateways that clients may use now. */
@@ -92,10 +105,29 @@ public abstract class TestedCluster {
             clientDone();
             return;
         }
-        new SimList(this, pickGateway(random))
-                .run(random)
-                .onSuccess(listed -> time.schedule(
-                        random.below(2 * profile.load().thinkMillis()), () -> keepListing(random, left - 1)));
+        SimList.runAny(this, random).onSuccess(listed -> think(random, () -> keepListing(random, left - 1)));
+    }
+
+    /** Runs a client's next step after a while. */
+    void think(SeededRandom random, Runnable next) {
+        time.schedule(random.below(2 * profile.load().thinkMillis()), () -> whenNotPaused(next));
+    }
+
+    public void whenNotPaused(Runnable step) {
+        if (paused) {
+            time.schedule(profile.times().pollMillis(), () -> whenNotPaused(step));
+        } else {
+            step.run();
+        }
+    }
+
+    /** No client starts a request during a pause, and no fault begins. */
+    public void setPaused(boolean isPaused) {
+        paused = isPaused;
+    }
+
+    public boolean isPaused() {
+        return paused;
     }
 
     /** After healing, every key must be readable at every gateway. These reads become part of the history. */
@@ -115,6 +147,10 @@ public abstract class TestedCluster {
     }
 
     public Optional<String> checkHistory() {
+        return answers.judge().or(this::checkCalls);
+    }
+
+    private Optional<String> checkCalls() {
         if (transactions.isPresent()) {
             return transactions.get().check(history.calls());
         }
@@ -143,6 +179,17 @@ public abstract class TestedCluster {
 
     public RecentLists lists() {
         return lists;
+    }
+
+    public AnswerCheck answers() {
+        return answers;
+    }
+
+    /** No later list may show an older state than this write. */
+    void onWritten(Bytes key, WriteReply reply) {
+        if (!reply.isDecline()) {
+            answers.confirm(SimAnswers.nameOf(key), reply.fencingNumber(), nowMicros());
+        }
     }
 
     public FencingCheck fencing() {
@@ -193,6 +240,11 @@ public abstract class TestedCluster {
 
     public boolean isHealed() {
         return healed;
+    }
+
+    /** Whether no new fault begins, for now or for good. */
+    public boolean isCalm() {
+        return healed || paused;
     }
 
     public VersionCheck versions() {

@@ -1,5 +1,6 @@
 package io.trivet.simulation.world;
 
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /** Draws database latencies: usually up to a millisecond each way, occasionally minutes. */
@@ -10,15 +11,17 @@ public final class SimLatency {
     private final RandomGenerator random;
     private final int stalls;
     private final int slowdown;
+    private final BooleanSupplier isCalm;
 
     /**
      * @param stallChance the probability that a single step stalls
      */
     public SimLatency(RandomGenerator random, double stallChance) {
-        this(random, stallChance, 1);
+        this(random, stallChance, 1, () -> false);
     }
 
-    public SimLatency(RandomGenerator random, double stallChance, int slowdown) {
+    public SimLatency(RandomGenerator random, double stallChance, int slowdown, BooleanSupplier isCalm) {
+        this.isCalm = isCalm;
         this.slowdown = slowdown;
         this.random = random;
         this.stalls = (int) (stallChance * DRAWS);
@@ -27,7 +30,7 @@ public final class SimLatency {
     /** Returns the delay of one statement or one response, in milliseconds. */
     long next() {
         int draw = random.nextInt(DRAWS);
-        return draw < stalls ? stall() : (long) slowdown * (draw & 1);
+        return draw < stalls && !isCalm.getAsBoolean() ? stall() : (long) slowdown * (draw & 1);
     }
 
     /** Returns between 10 ms and about three minutes. Each order of magnitude is equally likely. */

@@ -18,7 +18,7 @@ public final class SimNetwork {
     private final RunProfile.Network profile;
     private final Set<Long> cutLinks = new HashSet<>();
     private final List<Runnable> heldUntilHealed = new ArrayList<>();
-    private boolean healed;
+    private boolean isCalm;
 
     public SimNetwork(VirtualTime time, SeededRandom random, RunProfile.Network profile) {
         this.time = time;
@@ -29,13 +29,13 @@ public final class SimNetwork {
     /** May deliver the message twice. */
     public void send(int from, int to, Runnable deliver) {
         sendAtMostOnce(from, to, deliver);
-        if (!healed && random.chance(profile.duplication())) {
+        if (!isCalm && random.chance(profile.duplication())) {
             transmit(from, to, deliver, delay() + random.below(200));
         }
     }
 
     public void sendAtMostOnce(int from, int to, Runnable deliver) {
-        if (healed || !random.chance(profile.loss())) {
+        if (isCalm || !random.chance(profile.loss())) {
             transmit(from, to, deliver, delay());
         }
     }
@@ -58,7 +58,7 @@ public final class SimNetwork {
 
     /** Usually a few milliseconds, sometimes seconds. A delay above the maximum holds the message until healing. */
     private long delay() {
-        if (!healed && random.chance(profile.late())) {
+        if (!isCalm && random.chance(profile.late())) {
             return random.oneIn(25)
                     ? MAX_DELAY_MILLIS + 1
                     : 30 + random.below(random.oneIn(3) ? MAX_DELAY_MILLIS - 30 : 400);
@@ -74,9 +74,14 @@ public final class SimNetwork {
         cutLinks.clear();
     }
 
+    /** A calm network loses, repeats and delays no further message. */
+    public void setCalm(boolean calm) {
+        isCalm = calm;
+    }
+
     /** Ends all network faults, and delivers the messages that were held back. */
     public void heal() {
-        healed = true;
+        isCalm = true;
         restoreLinks();
         heldUntilHealed.forEach(arrive -> time.schedule(random.below(RELEASE_WINDOW_MILLIS), arrive));
         heldUntilHealed.clear();
