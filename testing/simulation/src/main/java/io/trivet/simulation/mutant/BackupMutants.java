@@ -39,6 +39,9 @@ final class BackupMutants {
                     "keep-notes-until-confirmed: the keys of a lost response are forgotten",
                     in("OutdatedKeys").replace("number < takenBy", "false")),
             Mutant.of(
+                    "keep-notes-until-confirmed: a backup skips a page whose response was lost",
+                    in("BackupSession").replace("values.isEmpty() && next.isPresent()", "next.isPresent()")),
+            Mutant.of(
                     "keep-notes-until-confirmed: a late start takes over a copy",
                     Scenario.LATE_BACKUP_START,
                     in("BackupRequestHandler").remove("&& known.startedBy() == request.startedBy()")),

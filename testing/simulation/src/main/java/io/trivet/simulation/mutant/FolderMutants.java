@@ -18,6 +18,9 @@ final class FolderMutants {
                     "observe-before-loading-folder: a folder that sorts in between hides the folders of a key",
                     in("FolderCache").insertBefore("int commonLength", "if (true) { return; }")),
             Mutant.of(
+                    "observe-before-loading-folder: a folder misses the keys behind a cached subfolder",
+                    in("FolderCache").replace("byPrefix.floorKey(Bytes.of(", "byPrefix.lowerKey(Bytes.of(")),
+            Mutant.of(
                     "observe-before-loading-folder: the load of a folder overrides a later write",
                     Scenario.PUT_DURING_LOAD,
                     in("CachedFolder").replace("!items.containsKey(item.key())", "true")),

@@ -129,6 +129,9 @@ final class TransactionMutants {
                     Scenario.DELAYED_ACQUISITION,
                     in("IntentApplier").replace("held.fencingNumber() == granted", "true")),
             Mutant.of(
+                    "back-up-committed-intents: a backup keeps a key that a commit deletes",
+                    in("CopiedIntents").replace("value.isEmpty() ? List.of(key) : List.of()", "List.of()")),
+            Mutant.of(
                     "back-up-committed-intents: a backup drops all intents",
                     in("CopiedIntents").replace("if (applies &&", "if (false &&")),
             Mutant.of(

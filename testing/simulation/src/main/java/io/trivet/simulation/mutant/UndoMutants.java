@@ -9,6 +9,9 @@ import java.util.List;
 final class UndoMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
+                    "pages-skip-no-key: a list without copies forgets the deleted keys",
+                    in("KeySpan").replace("after, withDeleted, millis);", "after, false, millis);")),
+            Mutant.of(
                     "record-every-change: a new watermark forgets the history rules",
                     in("PartitionMetadata").replace("floor), sites, historyRules", "floor), sites, Bytes.EMPTY")),
             Mutant.of(
