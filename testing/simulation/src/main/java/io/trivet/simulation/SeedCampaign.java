@@ -1,14 +1,14 @@
 package io.trivet.simulation;
 
-import io.trivet.simulation.workload.SimList;
-import java.util.ArrayList;
-import java.util.List;
 import io.trivet.simulation.mutant.Simulator;
 import io.trivet.simulation.node.Simulation;
 import io.trivet.simulation.run.RunCounters;
 import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.RunResult;
+import io.trivet.simulation.workload.SimList;
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.LongPredicate;
 
 /** Runs a given number of seeds, or as many as fit into a given time, and prints the violations. */
@@ -66,7 +66,8 @@ final class SeedCampaign {
         kinds.addAll(options.runOptions().watched() ? List.of("event") : List.of());
         kinds.addAll(options.runOptions().backedUp() ? List.of("backup") : List.of());
         List<String> missing = total.runs < MIN_RUNS_FOR_EACH_KIND ? List.of() : total.answers.missing(kinds);
-        missing.forEach(kind -> out.println("No answer of the kind '" + kind + "' was judged during a change of leader."));
+        missing.forEach(
+                kind -> out.println("No answer of the kind '" + kind + "' was judged during a change of leader."));
         return missing.isEmpty();
     }
 

@@ -170,7 +170,10 @@ final class ListMutants {
                     in("LaneScan").remove("replaced.keySet().stream().filter(this::isInPage).forEach(doubtful::add);")),
             Mutant.of(
                     "list-the-marked-state: a second change overrides a key that was absent",
-                    in("LaneSnapshots").replace("!replaced.containsKey(key);", "replaced.getOrDefault(key, Optional.empty()).isEmpty();")),
+                    in("LaneSnapshots")
+                            .replace(
+                                    "!replaced.containsKey(key);",
+                                    "replaced.getOrDefault(key, Optional.empty()).isEmpty();")),
             Mutant.of(
                     "list-the-marked-state: a snapshot keeps the state before the last change",
                     Scenario.WRITES_AFTER_MARK,

@@ -22,10 +22,12 @@ final class WatchMutants {
                     in("MissedChangeScan").replace("!stamp.ballot().isBelow(since)", "stamp.ballot().isAbove(since)")),
             Mutant.of(
                     "scan-for-missed-changes: a scan misses a touch",
-                    in("MissedChangeScan").replace("mayBeMissed(row.stamp(), since)", "mayBeMissed(row.state().etag(), since)")),
+                    in("MissedChangeScan")
+                            .replace("mayBeMissed(row.stamp(), since)", "mayBeMissed(row.state().etag(), since)")),
             Mutant.of(
                     "scan-for-missed-changes: a resumed watch compares the numbers of different leaders",
-                    in("WatchCatchUp").replace("from.position()::equals", "now -> now.sequence() <= from.position().sequence()")),
+                    in("WatchCatchUp")
+                            .replace("from.position()::equals", "now -> now.sequence() <= from.position().sequence()")),
             Mutant.of(
                     "report-every-gap: a purged tombstone does not count as a gap",
                     200,

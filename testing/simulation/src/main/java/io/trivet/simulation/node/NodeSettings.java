@@ -1,10 +1,10 @@
 package io.trivet.simulation.node;
 
-import io.trivet.core.listing.LaneKeyListing;
 import io.trivet.controller.ControllerVerticle;
 import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.limit.LimitName;
 import io.trivet.core.link.LinkSettings;
+import io.trivet.core.listing.LaneKeyListing;
 import io.trivet.core.watch.WatchFeed;
 import io.trivet.node.ClusterNode;
 import io.trivet.settings.Configuration;
@@ -45,7 +45,8 @@ final class NodeSettings {
         this.backupsOverflow = random.oneIn(5);
         // A change counts about 80 bytes, and a listed key about 10.
         int responseBytes = random.oneIn(2) ? random.between(1, 200) : WatchFeed.Limits.RESPONSE_BYTES;
-        this.watchLimits = new WatchFeed.Limits(random.between(1, 6), 256 << 10, random.oneIn(2) ? 0 : 64, responseBytes);
+        this.watchLimits =
+                new WatchFeed.Limits(random.between(1, 6), 256 << 10, random.oneIn(2) ? 0 : 64, responseBytes);
         this.listPageBytes = random.oneIn(3) ? random.between(1, 40) : LaneKeyListing.DEFAULT_PAGE_BYTES;
         this.json = new JsonObject()
                 .put("MAP_VOTERS", "w0,w1,w2")
@@ -114,6 +115,7 @@ final class NodeSettings {
 
     @Override
     public String toString() {
-        return json + (hasZones ? " in zones " : " ") + smallLimits + " " + watchLimits + ", pages of " + listPageBytes + " bytes";
+        return json + (hasZones ? " in zones " : " ") + smallLimits + " " + watchLimits + ", pages of " + listPageBytes
+                + " bytes";
     }
 }

@@ -1,13 +1,5 @@
 package io.trivet.simulation.node;
 
-import io.trivet.simulation.answer.ShownEntry;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import java.util.Set;
-import io.trivet.simulation.workload.SimAnswers;
-import io.trivet.simulation.answer.ShownPage;
-import io.trivet.simulation.answer.Selection;
-import io.trivet.simulation.answer.AnswerCheck;
 import io.trivet.core.backup.BackupDriver;
 import io.trivet.core.backup.BackupRequest;
 import io.trivet.core.backup.BackupSettings;
@@ -16,23 +8,27 @@ import io.trivet.core.backup.BackupTransport;
 import io.trivet.core.backup.PartitionMetadataUpdate;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.ListedKey;
-import io.trivet.core.data.Operation;
-import io.trivet.core.data.OperationId;
-import io.trivet.core.data.Precondition;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.fixture.SimScheduler;
+import io.trivet.simulation.answer.AnswerCheck;
+import io.trivet.simulation.answer.Selection;
+import io.trivet.simulation.answer.ShownEntry;
+import io.trivet.simulation.answer.ShownPage;
 import io.trivet.simulation.history.BackupCut;
-import io.trivet.simulation.history.CallHistory;
 import io.trivet.simulation.history.CallResult;
 import io.trivet.simulation.run.SeededRandom;
+import io.trivet.simulation.workload.SimAnswers;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Runs the real {@link BackupDriver} at a node. A complete backup must show the millisecond that it names. */
 final class SimBackup implements BackupSink {
@@ -65,7 +61,7 @@ final class SimBackup implements BackupSink {
                 .run()
                 .onSuccess(result -> check(prefix, invoked, result.momentMillis()))
                 .onFailure(cause -> {
- cluster.answers().addFailure("backup");
+                    cluster.answers().addFailure("backup");
                     if (!(cause instanceof BackupDriver.FailedException)) {
                         cluster.invariants().report("a backup failed with " + cause);
                     }
@@ -86,7 +82,8 @@ final class SimBackup implements BackupSink {
         cluster.trace().add(() -> gateway + " has backed up at " + micros / 1_000 + ": " + saved.values());
         // A backup may keep an expired value, which a restore leaves out. Leaders may disagree about such a value.
         Set<String> expiring = saved.values().stream()
-                .filter(item -> item.key().startsWith(prefix) && item.expiresAt() <= wallClockMillis + EXPIRY_MARGIN_MILLIS)
+                .filter(item ->
+                        item.key().startsWith(prefix) && item.expiresAt() <= wallClockMillis + EXPIRY_MARGIN_MILLIS)
                 .map(item -> SimAnswers.nameOf(item.key()))
                 .collect(Collectors.toSet());
         Selection selection = Selection.of(prefix.text()).where(key -> !expiring.contains(key));
@@ -113,7 +110,9 @@ final class SimBackup implements BackupSink {
     }
 
     private static CallResult readOf(ListedKey item) {
-        return item == null ? CallResult.ABSENT : CallResult.seen(item.value().orElseThrow(), item.etag(), item.version());
+        return item == null
+                ? CallResult.ABSENT
+                : CallResult.seen(item.value().orElseThrow(), item.etag(), item.version());
     }
 
     @Override

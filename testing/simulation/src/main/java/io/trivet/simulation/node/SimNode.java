@@ -1,6 +1,5 @@
 package io.trivet.simulation.node;
 
-import io.trivet.simulation.workload.SimAnswers;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
 import io.trivet.core.data.RestoredDatabaseCheck;
 import io.trivet.core.link.LinkRequestClient;
@@ -16,6 +15,7 @@ import io.trivet.settings.Configuration;
 import io.trivet.simulation.run.SeededRandom;
 import io.trivet.simulation.workload.CheckingListener;
 import io.trivet.simulation.workload.ClientGateway;
+import io.trivet.simulation.workload.SimAnswers;
 import io.trivet.simulation.workload.WorkerRows;
 import io.trivet.simulation.world.SimDatabase;
 import java.util.ArrayList;

@@ -100,7 +100,8 @@ final class SimWatchClient {
             // A list that was started for the previous stream is not valid for a fresh one.
             listing++;
         }
-        cluster.trace().add(() -> this + " watches " + prefix + " at " + gateway + " " + since.map(WatchCursor::positions));
+        cluster.trace()
+                .add(() -> this + " watches " + prefix + " at " + gateway + " " + since.map(WatchCursor::positions));
         WatchFilter filter = new WatchFilter(prefix, random.oneIn(2));
         subscription = hub.get().watch(filter, since, new Stream(++connection, filter.includeValues()));
     }
@@ -172,19 +173,25 @@ final class SimWatchClient {
             Bytes key = cluster.key(i);
             cluster.invariants()
                     .newestChosenRow(partition, key)
-                    .filter(row -> key.startsWith(prefix) && row.stamp().ballot().isBelow(position.ballot()))
+                    .filter(row ->
+                            key.startsWith(prefix) && row.stamp().ballot().isBelow(position.ballot()))
                     .filter(row -> row.state().expiresAt() == KeyState.NEVER)
                     .flatMap(row -> mirror.difference(key.text(), cluster.nowMicros()))
-                    .ifPresent(text -> cluster.invariants().report(this + " has an id for " + position + ", but " + text));
+                    .ifPresent(
+                            text -> cluster.invariants().report(this + " has an id for " + position + ", but " + text));
         }
     }
 
     private void onChange(Change change, boolean withValues) {
         cluster.trace().add(() -> this + " receives " + change);
         cluster.digest().addWatchChange(number, change);
-        boolean hasValue = withValues && change.metadata().size() <= cluster.settings().watchLimits().maxValueBytes();
+        boolean hasValue = withValues
+                && change.metadata().size() <= cluster.settings().watchLimits().maxValueBytes();
         long now = cluster.nowMicros();
-        mirror.onEvent(new AnswerCheck.Request("event", now, now, this), SimAnswers.entryOf(change), SimAnswers.fields(hasValue, "stamp", "kind"));
+        mirror.onEvent(
+                new AnswerCheck.Request("event", now, now, this),
+                SimAnswers.entryOf(change),
+                SimAnswers.fields(hasValue, "stamp", "kind"));
     }
 
     private void list(int ownListing, Optional<Bytes> after, List<ShownEntry> entries) {
@@ -206,7 +213,8 @@ final class SimWatchClient {
     }
 
     Optional<String> difference() {
-        return mirror.difference(cluster.nowMicros()).map(text -> this + " of '" + prefix + "' is not current: " + text);
+        return mirror.difference(cluster.nowMicros())
+                .map(text -> this + " of '" + prefix + "' is not current: " + text);
     }
 
     @Override

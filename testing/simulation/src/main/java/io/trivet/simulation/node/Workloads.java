@@ -1,9 +1,9 @@
 package io.trivet.simulation.node;
 
-import java.util.List;
 import io.trivet.core.limit.LimitName;
 import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.SeededRandom;
+import java.util.List;
 import java.util.Optional;
 
 /** The watches, backups and histories that run beside the clients, as far as the options ask for them. */

@@ -1,6 +1,5 @@
 package io.trivet.simulation.workload;
 
-import java.util.List;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.KeyState;
@@ -18,6 +17,7 @@ import io.trivet.simulation.answer.TrueState;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,7 +37,9 @@ public final class SimAnswers {
 
     /** Returns the names of the metadata of a key, and of the further fields that are wanted. */
     public static Set<String> fields(boolean withValue, String... further) {
-        Set<String> names = new HashSet<>(fieldsOf(KeyMetadata.NONE, Optional.of(Bytes.EMPTY).filter(any -> withValue)).keySet());
+        Set<String> names = new HashSet<>(
+                fieldsOf(KeyMetadata.NONE, Optional.of(Bytes.EMPTY).filter(any -> withValue))
+                        .keySet());
         names.addAll(List.of(further));
         return names;
     }
@@ -69,7 +71,8 @@ public final class SimAnswers {
     private static Object kindsOf(Row row, Optional<RecentOperations.Entry> write) {
         if (row.state().isPresent()) {
             return Change.Kind.PUT;
-        } else if (write.filter(entry -> entry.reply().kind() == WriteReply.Kind.DELETED).isPresent()) {
+        } else if (write.filter(entry -> entry.reply().kind() == WriteReply.Kind.DELETED)
+                .isPresent()) {
             return Change.Kind.DELETE;
         }
         boolean isWrittenAgain = row.stamp().step() != row.state().etag().step();
@@ -94,7 +97,8 @@ public final class SimAnswers {
                 Selection.of(name).where(name::equals),
                 fields(true),
                 found.map(Row::state).stream()
-                        .map(state -> fieldsOf(metadataOf(state), state.content().value()))
+                        .map(state ->
+                                fieldsOf(metadataOf(state), state.content().value()))
                         .map(fields -> new ShownEntry(ShownEntry.Type.KEY, name, fields))
                         .toList());
     }

@@ -1,6 +1,5 @@
 package io.trivet.simulation.workload;
 
-import io.trivet.simulation.answer.AnswerCheck;
 import io.trivet.core.data.Author;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
@@ -10,6 +9,7 @@ import io.trivet.core.data.RowStamp;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.transaction.TransactionRequest;
+import io.trivet.simulation.answer.AnswerCheck;
 import io.trivet.simulation.history.CallResult;
 import io.trivet.simulation.run.SeededRandom;
 import java.util.HashMap;
@@ -118,7 +118,8 @@ final class SimClient {
 
     private CallResult read(PendingOperation operation, Optional<Row> row) {
         row.ifPresent(found -> etags.put(operation.choice.key(), found.state().etag()));
-        AnswerCheck.Request request = new AnswerCheck.Request("GET", operation.invoked, cluster.nowMicros(), operation.choice);
+        AnswerCheck.Request request =
+                new AnswerCheck.Request("GET", operation.invoked, cluster.nowMicros(), operation.choice);
         cluster.answers().addPage(request, SimAnswers.pageOf(operation.choice.key(), row));
         return CallResult.found(row);
     }

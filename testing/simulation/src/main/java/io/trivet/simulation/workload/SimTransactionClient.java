@@ -191,7 +191,7 @@ final class SimTransactionClient {
                 sent.onDecided(decided, cluster.nowMicros());
                 decided.writes().forEach((key, reply) -> etags.put(key, reply.etag()));
                 if (decided.decision().isCommitted()) {
- decided.writes().forEach(cluster::onWritten);
+                    decided.writes().forEach(cluster::onWritten);
                     cluster.counters().committed++;
                 }
                 if (decided.replayed()) {

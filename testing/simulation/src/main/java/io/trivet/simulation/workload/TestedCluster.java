@@ -1,14 +1,14 @@
 package io.trivet.simulation.workload;
 
-import io.trivet.core.data.WriteReply;
-import io.trivet.core.data.Row;
-import io.trivet.simulation.answer.AnswerCheck;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
+import io.trivet.core.data.Row;
+import io.trivet.core.data.WriteReply;
 import io.trivet.core.sharing.SitePlan;
 import io.trivet.fixture.VirtualTime;
+import io.trivet.simulation.answer.AnswerCheck;
 import io.trivet.simulation.history.CallHistory;
 import io.trivet.simulation.history.CallResult;
 import io.trivet.simulation.history.CheckerLimits;

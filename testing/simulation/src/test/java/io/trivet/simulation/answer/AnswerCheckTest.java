@@ -34,7 +34,9 @@ final class AnswerCheckTest {
     }
 
     private void write(String key, long number, long sent, Optional<String> transaction) {
-        check.addState(key, new TrueState(number, number, Map.of("v", "" + number), sent, false, Optional.empty(), transaction));
+        check.addState(
+                key,
+                new TrueState(number, number, Map.of("v", "" + number), sent, false, Optional.empty(), transaction));
         check.confirm(key, number, sent + 2);
     }
 
