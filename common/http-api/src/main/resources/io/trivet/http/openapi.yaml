@@ -585,6 +585,7 @@ paths:
       tags: [locks]
       operationId: renewLease
       summary: Renew a lease for its whole length
+      description: Every 200 extends the lease, because `Idempotency-Key` is ignored. After a 504, send the request again.
       parameters:
         - $ref: '#/components/parameters/LeaseId'
       responses:

@@ -54,6 +54,13 @@ class FailedRequestTest {
     }
 
     @Test
+    void anUnknownTouchSaysWhenItsTtlStarts() {
+        SERVER.workers.behavior = Behavior.SILENT;
+        RawHttpResponse lost = SERVER.post("/v1/kv/n?touch&ttl=1m&timeout=100ms");
+        assertTrue(lost.is(504).json().getString("detail").endsWith("count the TTL from the first attempt."));
+    }
+
+    @Test
     void aReadIsNeverUnknown() {
         SERVER.workers.behavior = Behavior.SILENT;
         RawHttpResponse response = SERVER.get("/v1/kv/n?timeout=200ms").problem(503, "unavailable");

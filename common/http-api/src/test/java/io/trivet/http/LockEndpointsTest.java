@@ -60,6 +60,20 @@ class LockEndpointsTest {
     }
 
     @Test
+    void aRenewalIsNeverReplayed() {
+        String lease = of(SERVER.post(LOCK + "?lease=5s").is(200).json());
+        SERVER.workers.behavior = InMemoryWorkers.Behavior.APPLY_SILENTLY;
+        JsonObject unknown = SERVER.put(lease + "&timeout=100ms", "").is(504).json();
+        assertTrue(unknown.getString("detail").endsWith("Send the renewal again."));
+        SERVER.workers.behavior = InMemoryWorkers.Behavior.HEALTHY;
+        String repeated = "Idempotency-Key: " + unknown.getString("operation");
+
+        SERVER.workers.clockAhead.set(10_000);
+        SERVER.post(LONG).is(200);
+        SERVER.put(lease, "", repeated).problem(404, "no-such-lease");
+    }
+
+    @Test
     void aFastGatewayHidesNoHolder() {
         SERVER.post(LONG).is(200);
         JsonObject held = SERVER.get(LOCK).json();

@@ -5,6 +5,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
+import io.trivet.core.data.Precondition;
 import io.trivet.core.lock.LockCodec;
 import io.trivet.core.lock.LockState;
 import io.trivet.core.lock.LockState.Holder;
@@ -13,6 +14,7 @@ import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.service.ApiHeaders;
 import io.trivet.http.service.KeyValueService;
+import io.trivet.http.service.KeyValueService.WriteOptions;
 import io.trivet.http.service.ListParameters;
 import io.trivet.http.service.WriteReceipt;
 import io.vertx.core.Future;
@@ -20,6 +22,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -45,9 +48,12 @@ public final class LockEndpoints {
         });
     }
 
+    /** Ignores {@code Idempotency-Key}, because a replayed 200 would not extend the lease, which may have ended. */
     public Future<ApiResponse> renew(ApiRequest request) {
         UUID leaseId = LockParameters.leaseId(request);
-        return service.write(LockParameters.key(request), new Action.Renew(leaseId), request)
+        WriteOptions options = new WriteOptions(
+                request.caller(), request.audit(), Precondition.NONE, service.timeoutMillis(request), Optional.empty());
+        return service.write(LockParameters.key(request), new Action.Renew(leaseId), options)
                 .map(receipt -> respond(ApiResponse.json(200, lease(request, leaseId, receipt)), receipt));
     }
 

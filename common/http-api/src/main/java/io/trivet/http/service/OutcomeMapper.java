@@ -58,7 +58,19 @@ public final class OutcomeMapper {
             }
             return new WriteReceipt(done.id(), done.worker(), cluster.nameOf(done.worker()), done.reply());
         }
-        throw notConfirmed(result, clientChoseId);
+        ProblemException problem = notConfirmed(result, clientChoseId);
+        throw result instanceof GatewayResult.Unknown ? withAdviceOnExpiry(action, problem) : problem;
+    }
+
+    /** A client that counts a lease from a replayed answer would believe in it for too long. */
+    private static ProblemException withAdviceOnExpiry(Action action, ProblemException unknown) {
+        String detail = switch (action) {
+            case Action.Renew _ ->
+                "The renewal was not confirmed, so the lease may still end at its old time. Send the renewal again.";
+            case Action.Touch _ -> unknown.getMessage() + " If you retry, count the TTL from the first attempt.";
+            default -> unknown.getMessage();
+        };
+        return unknown.as(ProblemType.OUTCOME_UNKNOWN, detail);
     }
 
     /** Explains a write or a transaction that was not applied, or whose outcome is unknown. */
