@@ -58,7 +58,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Adds every route to the router, with its privilege, endpoint, body limit and query parameters. */
+/** Adds every route to the router, with its privilege, endpoint, body limit, query parameters and conditions. */
 final class ApiRoutes {
     private static final String[] LIST_PARAMETERS = {
         "prefix",
@@ -131,21 +131,18 @@ final class ApiRoutes {
     }
 
     private void addNativeApi() {
-        noticing(
-                Disconnects.NOTICED_WHILE_WAITING,
-                GET,
-                KEY,
-                new LongPollEndpoint(inSession(KeyEndpoints::get), KeyEndpoints::key, service, watchService, scheduler),
-                "consistency",
-                "worker",
-                "versions",
-                "timeout",
-                "wait");
-        data(PUT, KEY, settings.sizes().value(), inSession(KeyEndpoints::put), "ttl", "acks", "timeout");
-        data(DELETE, KEY, inSession(KeyEndpoints::delete), "timeout");
-        data(
+        Endpoint read =
+                new LongPollEndpoint(inSession(KeyEndpoints::get), KeyEndpoints::key, service, watchService, scheduler);
+        router.add(dataRoute(GET, KEY, read)
+                .withParameters("consistency", "worker", "versions", "timeout", "wait")
+                .withConditions()
+                .withDisconnects(Disconnects.NOTICED_WHILE_WAITING));
+        conditional(PUT, KEY, settings.sizes().value(), inSession(KeyEndpoints::put), "ttl", "acks", "timeout");
+        conditional(DELETE, KEY, NO_BODY, inSession(KeyEndpoints::delete), "timeout");
+        conditional(
                 POST,
                 KEY + "/increment",
+                NO_BODY,
                 inSession(KeyEndpoints::postIncrement),
                 "by",
                 "acks",
@@ -155,7 +152,8 @@ final class ApiRoutes {
                 "ttl",
                 "min",
                 "max");
-        data(POST, KEY, inSession(KeyEndpoints::post), "increment", "touch", "ttl", "min", "max", "acks", "timeout");
+        Endpoint post = inSession(KeyEndpoints::post);
+        conditional(POST, KEY, NO_BODY, post, "increment", "touch", "ttl", "min", "max", "acks", "timeout");
         noticing(Disconnects.NOTICED_WHILE_WAITING, GET, "/v1/kv", lists, LIST_PARAMETERS);
         PrefixEndpoints prefixes = new PrefixEndpoints(service, scheduler);
         noticing(Disconnects.NOTICED, DELETE, "/v1/kv", prefixes::delete, "prefix", "start", "end", "after", "timeout");
@@ -215,11 +213,11 @@ final class ApiRoutes {
     private void addJsonApi() {
         JsonApiKeyEndpoints values = new JsonApiKeyEndpoints(service, replication, parser);
         data(GET, "/kv/{key}", values::getByPath, "consistency", "worker", "timeout");
-        data(PUT, "/kv/{key}", settings.sizes().batch(), values::putByPath, "timeout");
-        data(DELETE, "/kv/{key}", values::deleteByPath, "timeout");
+        conditional(PUT, "/kv/{key}", settings.sizes().batch(), values::putByPath, "timeout");
+        conditional(DELETE, "/kv/{key}", NO_BODY, values::deleteByPath, "timeout");
         data(GET, "/kv", values::getByQuery, "key", "consistency", "worker", "timeout");
-        data(PUT, "/kv", settings.sizes().batch(), values::putByBody, "timeout");
-        data(DELETE, "/kv", values::deleteByQuery, "key", "timeout");
+        conditional(PUT, "/kv", settings.sizes().batch(), values::putByBody, "timeout");
+        conditional(DELETE, "/kv", NO_BODY, values::deleteByQuery, "key", "timeout");
         data(GET, "/keys", values::listWorkerKeys, "worker", "after", "limit", "timeout");
 
         JsonApiStatusEndpoints node = new JsonApiStatusEndpoints(backend.cluster(), backend.telemetry());
@@ -234,8 +232,8 @@ final class ApiRoutes {
         status(Privilege.ROUTING, "/api/kv/workers", request -> text.workers());
         data(GET, "/api/kv/worker/{id}", text::listWorkerEntries, "after", "limit", "timeout");
         data(GET, "/api/kv/{key}", text::get, "consistency", "worker", "timeout");
-        data(PUT, "/api/kv/{key}", settings.sizes().value(), text::put, "timeout");
-        data(POST, "/api/kv/{key}", settings.sizes().value(), text::post, "timeout");
+        conditional(PUT, "/api/kv/{key}", settings.sizes().value(), text::put, "timeout");
+        conditional(POST, "/api/kv/{key}", settings.sizes().value(), text::post, "timeout");
     }
 
     private void addClusterStatus() {
@@ -318,6 +316,14 @@ final class ApiRoutes {
 
     private void data(HttpMethod method, String path, int maxBodyBytes, Endpoint endpoint, String... parameters) {
         router.add(dataRoute(method, path, endpoint).withParameters(parameters).withBodyLimit(maxBodyBytes));
+    }
+
+    private void conditional(
+            HttpMethod method, String path, int maxBodyBytes, Endpoint endpoint, String... parameters) {
+        router.add(dataRoute(method, path, endpoint)
+                .withParameters(parameters)
+                .withConditions()
+                .withBodyLimit(maxBodyBytes));
     }
 
     private void noticing(

@@ -15,7 +15,8 @@ info:
 
     A key is 1 to 1,024 bytes of UTF-8 and may contain slashes. Everything after `/v1/kv/` is the key, percent-decoded
     once and not normalized. A plus sign is literal in a path, but means a space in a query. Unknown query parameters
-    are rejected. A duration is an integer with a unit: `ms`, `s`, `m`, `h` or `d`. Several add up, as in `1h30m`.
+    are rejected. So are `If-Match` and `If-None-Match` where they are not listed, except `If-None-Match` on a GET.
+    A duration is an integer with a unit: `ms`, `s`, `m`, `h` or `d`. Several add up, as in `1h30m`.
 
     Errors are returned as `application/problem+json`. After a 4xx or 503, the request has changed nothing. After a 500
     or 504, the outcome is unknown. Retry a 504 within 30 s, with the value of `Trivet-Operation` as `Idempotency-Key`.

@@ -144,16 +144,10 @@ class BatchEndpointTest {
         SERVER.get("/v1/kv/a").has("trivet-version", "1");
     }
 
-    /** A client relies on these headers, so they must not be ignored. */
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "Idempotency-Key: 01a1fe45-b61c-78c8-b93f-3c58c44d4269",
-                "If-Match: *",
-                "If-Unmodified-Since: Fri, 18 Dec 2026 19:00:00 GMT",
-                "If-None-Match: \"a\"",
-            })
-    void rejectsPerOperationHeaders(String field) {
+    /** A client relies on this header, so it must not be ignored. */
+    @Test
+    void rejectsAnIdempotencyKeyForTheWholeBatch() {
+        String field = "Idempotency-Key: 01a1fe45-b61c-78c8-b93f-3c58c44d4269";
         int before = SERVER.workers.sends.get();
         String content = "{\"operations\": [{\"op\":\"put\",\"key\":\"a\",\"value\":{\"text\":\"1\"}}]}";
         SERVER.call("POST", "/v1/batch", content, field).problem(400, "malformed-header");

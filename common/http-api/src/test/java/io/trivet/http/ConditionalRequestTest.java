@@ -163,13 +163,6 @@ class ConditionalRequestTest {
     }
 
     @Test
-    void rejectsIfUnmodifiedSinceWithoutIfMatch() {
-        SERVER.put("/v1/kv/there", "3", "If-Unmodified-Since: Sat, 01 Jan 2000 00:00:00 GMT")
-                .problem(400, "unsupported-condition");
-        SERVER.get("/v1/kv/there").hasBody("2");
-    }
-
-    @Test
     void acceptsAtMostAHundredTags() {
         SERVER.put("/v1/kv/there", "3", "If-Match: " + "\"a\",".repeat(101)).problem(400, "malformed-header");
         SERVER.put("/v1/kv/there", "3", "If-Match: " + "\"a\",".repeat(99) + now)

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 class OpenApiTest {
     private static final HttpTestServer SERVER = new HttpTestServer();
     private static final JsonNode DOCUMENT = document();
+    private static final String OTHER_ETAG = "If-Match: \"other\"";
 
     @AfterAll
     static void close() {
@@ -95,6 +96,35 @@ class OpenApiTest {
             boolean open = operation.node().path("security").size() == 1;
             assertEquals(route.privilege() == Privilege.NONE, open, operation.name());
         });
+    }
+
+    @Test
+    void everyRouteHonoursOrRefusesEachCondition() {
+        SERVER.put("/v1/kv/c", "1").is(201);
+        eachOperation(operation -> {
+            Route route = route(operation);
+            boolean described = operation
+                    .parameters("header")
+                    .anyMatch(header -> header.get("name").asText().equals("If-Match"));
+            assertEquals(described, route.conditional(), operation.name());
+            send(route, "If-Unmodified-Since: Sat, 01 Jan 2000 00:00:00 GMT").problem(400, "unsupported-condition");
+            boolean reads = operation.method().equals("get");
+            for (String failing : reads ? List.of(OTHER_ETAG) : List.of(OTHER_ETAG, "If-None-Match: *")) {
+                send(route, failing)
+                        .problem(described ? 412 : 400, described ? "precondition-failed" : "unsupported-condition");
+            }
+        });
+        SERVER.get("/openapi.yaml", "If-None-Match: \"a\"", "If-Modified-Since: Sat, 01 Jan 2000 00:00:00 GMT")
+                .is(200);
+    }
+
+    /** The request is valid for each route that takes conditions, and names the key "c". */
+    private static RawHttpResponse send(Route route, String header) {
+        String path = route.path().toString().replaceFirst("[{].*}", "c");
+        String query = route.parameters().contains("key") ? "?key=c" : "";
+        query += route.parameters().contains("increment") && !path.endsWith("/increment") ? "?increment=1" : "";
+        String body = route.maxBodyBytes() > 0 ? "{\"key\": \"c\", \"value\": 1}" : "";
+        return SERVER.call(route.method().name(), path + query, body, header);
     }
 
     private static Route route(Operation operation) {

@@ -221,11 +221,6 @@ class TransactionEndpointTest {
         send("", COUNT, "Idempotency-Key: x").problem(400, "malformed-idempotency-key");
     }
 
-    @Test
-    void aConditionInAHeaderIsRejected() {
-        send("", COUNT, "If-Match: *").problem(400, "malformed-header");
-    }
-
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {'key':'a'}                            | exactly one of

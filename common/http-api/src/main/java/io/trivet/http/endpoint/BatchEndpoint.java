@@ -21,7 +21,6 @@ import io.trivet.http.service.ResultJson;
 import io.trivet.http.site.HomeAdvice;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.http.HttpHeaders;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,27 +40,14 @@ public record BatchEndpoint(KeyValueService service, JsonParserThread parser, Ho
     /** It is far above the size of a light batch, because the estimate also counts the objects in values. */
     private static final int MAX_PARSED_WITHOUT_TURN = 128;
 
-    /** Maps headers to the JSON fields that replace them in a batch. Ignoring these headers would be unsafe. */
-    private static final Map<CharSequence, String> PER_OPERATION_HEADERS = Map.of(
-            ApiHeaders.IDEMPOTENCY_KEY,
-            "idempotency_key",
-            HttpHeaders.IF_MATCH,
-            "if_match",
-            "If-Unmodified-Since",
-            "if_match",
-            HttpHeaders.IF_NONE_MATCH,
-            "if_none_match");
-
     @Override
     public Future<ApiResponse> serve(ApiRequest request) {
-        PER_OPERATION_HEADERS.forEach((header, jsonField) -> {
-            if (request.listHeader(header).isPresent()) {
-                throw new ProblemException(
-                        ProblemType.MALFORMED_HEADER,
-                        header + " does not apply to a batch. Nothing was changed. Set the field '" + jsonField
-                                + "' on each operation instead.");
-            }
-        });
+        if (request.headers().contains(ApiHeaders.IDEMPOTENCY_KEY)) {
+            throw new ProblemException(
+                    ProblemType.MALFORMED_HEADER,
+                    "Idempotency-Key does not apply to a batch. Nothing was changed."
+                            + " Set the field 'idempotency_key' on each operation instead.");
+        }
         int maxValueBytes = service.settings().sizes().value();
         BatchDeadline deadline = new BatchDeadline(
                 service.timeoutMillis(request), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));

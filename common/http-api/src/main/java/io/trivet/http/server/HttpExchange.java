@@ -177,6 +177,7 @@ abstract sealed class HttpExchange permits RoutedExchange, FastExchange {
     private void readAndServe(Route route, String variable, RequestTarget target) {
         QueryParameters query = QueryParameters.parse(target.query());
         query.allowOnly(route.parameters());
+        route.checkConditions(headers);
         BodyFraming framing = BodyFraming.of(version, headers);
         framing.check(headers, route.maxBodyBytes());
         isLongPoll = query.has(dialect.longPollParameter());

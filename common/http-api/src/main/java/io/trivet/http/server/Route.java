@@ -2,6 +2,8 @@ package io.trivet.http.server;
 
 import io.trivet.auth.Privilege;
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
 import java.util.Set;
@@ -12,6 +14,7 @@ import java.util.stream.Stream;
  * Connects a method and a path to an endpoint.
  *
  * @param parameters the allowed query parameters
+ * @param conditional whether the endpoint honours If-Match and If-None-Match
  */
 public record Route(
         HttpMethod method,
@@ -19,6 +22,7 @@ public record Route(
         Kind kind,
         Privilege privilege,
         Set<String> parameters,
+        boolean conditional,
         Disconnects disconnects,
         int maxBodyBytes,
         Endpoint endpoint) {
@@ -26,6 +30,7 @@ public record Route(
     /** The query parameter that turns a request into a long poll. */
     public static final String WAIT = "wait";
 
+    private static final CharSequence IF_UNMODIFIED_SINCE = HttpHeaders.createOptimized("If-Unmodified-Since");
     private static final Pattern WAIT_OR_ESCAPED_NAME = Pattern.compile("(?:^|&)(?:wait|[^&=%]*+%)");
 
     /** Says whether the endpoint learns that its client has left. Such a request cannot take the {@link FastPath}. */
@@ -48,23 +53,51 @@ public record Route(
     }
 
     public static Route of(HttpMethod method, String path, Kind kind, Privilege privilege, Endpoint endpoint) {
-        return new Route(method, new PathPattern(path), kind, privilege, Set.of(), Disconnects.IGNORED, 0, endpoint);
+        return new Route(
+                method, new PathPattern(path), kind, privilege, Set.of(), false, Disconnects.IGNORED, 0, endpoint);
     }
 
     public Route withParameters(String... names) {
-        return new Route(method, path, kind, privilege, Set.of(names), disconnects, maxBodyBytes, endpoint);
+        return new Route(
+                method, path, kind, privilege, Set.of(names), conditional, disconnects, maxBodyBytes, endpoint);
+    }
+
+    public Route withConditions() {
+        return new Route(method, path, kind, privilege, parameters, true, disconnects, maxBodyBytes, endpoint);
     }
 
     public Route withBodyLimit(int limit) {
-        return new Route(method, path, kind, privilege, parameters, disconnects, limit, endpoint);
+        return new Route(method, path, kind, privilege, parameters, conditional, disconnects, limit, endpoint);
     }
 
     public Route withDisconnects(Disconnects noticed) {
-        return new Route(method, path, kind, privilege, parameters, noticed, maxBodyBytes, endpoint);
+        return new Route(method, path, kind, privilege, parameters, conditional, noticed, maxBodyBytes, endpoint);
     }
 
     List<HttpMethod> methods() {
         return method.equals(HttpMethod.GET) ? List.of(method, HttpMethod.HEAD) : List.of(method);
+    }
+
+    /**
+     * Refuses the conditions that the endpoint would ignore, which could cause a lost update. Browsers and caches add
+     * If-None-Match and If-Modified-Since to a GET by themselves, and a full response is always right for those.
+     */
+    void checkConditions(MultiMap headers) {
+        boolean ifMatch = headers.contains(HttpHeaders.IF_MATCH);
+        if (!conditional
+                && (ifMatch || !method.equals(HttpMethod.GET) && headers.contains(HttpHeaders.IF_NONE_MATCH))) {
+            throw new ProblemException(
+                    ProblemType.UNSUPPORTED_CONDITION,
+                    "This endpoint does not support " + (ifMatch ? "If-Match" : "If-None-Match") + ". Nothing was"
+                            + " changed. For several keys, put the conditions in the body of a transaction or batch.");
+        }
+        // RFC 9110 ignores this header next to If-Match.
+        if (!ifMatch && headers.contains(IF_UNMODIFIED_SINCE)) {
+            throw new ProblemException(
+                    ProblemType.UNSUPPORTED_CONDITION,
+                    "If-Unmodified-Since is not supported, because a key can change twice in a second."
+                            + " Nothing was changed. Use If-Match with the key's ETag.");
+        }
     }
 
     boolean accessesKeys() {

@@ -16,23 +16,12 @@ import java.util.Optional;
  * weak tag never satisfies If-Match, but counts like a strong tag in If-None-Match (RFC 9110, section 13).
  */
 public final class PreconditionParser {
-    private static final CharSequence IF_UNMODIFIED_SINCE = HttpHeaders.createOptimized("If-Unmodified-Since");
     private static final int MAX_TAGS = 100;
 
     private PreconditionParser() {}
 
     public static Precondition of(ApiRequest request) {
-        Precondition condition =
-                of(request.listHeader(HttpHeaders.IF_MATCH), request.listHeader(HttpHeaders.IF_NONE_MATCH));
-        // The RFC ignores If-Unmodified-Since next to If-Match. Ignoring it on its own could cause a lost update.
-        if (condition.ifMatch() instanceof Match.NotGiven
-                && request.listHeader(IF_UNMODIFIED_SINCE).isPresent()) {
-            throw new ProblemException(
-                    ProblemType.UNSUPPORTED_CONDITION,
-                    "If-Unmodified-Since is not supported, because a key can change twice in a second."
-                            + " Use If-Match with the ETag.");
-        }
-        return condition;
+        return of(request.listHeader(HttpHeaders.IF_MATCH), request.listHeader(HttpHeaders.IF_NONE_MATCH));
     }
 
     public static Precondition of(Optional<String> ifMatch, Optional<String> ifNoneMatch) {

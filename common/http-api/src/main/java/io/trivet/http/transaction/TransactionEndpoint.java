@@ -12,7 +12,6 @@ import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.Caller;
 import io.trivet.http.server.ProblemException;
-import io.trivet.http.server.ProblemType;
 import io.trivet.http.server.RequestAudit;
 import io.trivet.http.server.RequestMemory;
 import io.trivet.http.server.Route.Endpoint;
@@ -25,7 +24,6 @@ import io.trivet.http.service.ResultJson;
 import io.trivet.http.site.HomeAdvice;
 import io.trivet.http.transaction.TransactionParser.ParsedTransaction;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpHeaders;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -33,10 +31,6 @@ import java.util.stream.Stream;
 
 /** Serves {@code POST /v1/txn}. All operations take effect together, or none does. */
 public final class TransactionEndpoint implements Endpoint {
-    /** Ignoring these headers would make a write unconditional. */
-    private static final List<CharSequence> CONDITION_HEADERS =
-            List.of(HttpHeaders.IF_MATCH, HttpHeaders.IF_NONE_MATCH, "If-Unmodified-Since");
-
     /** A transaction may claim keys with this many of the largest values. */
     private static final int MAX_STORED_VALUES = 8;
 
@@ -59,13 +53,6 @@ public final class TransactionEndpoint implements Endpoint {
 
     @Override
     public Future<ApiResponse> serve(ApiRequest request) {
-        for (CharSequence header : CONDITION_HEADERS) {
-            if (request.headers().contains(header)) {
-                throw new ProblemException(
-                        ProblemType.MALFORMED_HEADER,
-                        header + " does not apply to a transaction. Nothing was changed. Use 'conditions' instead.");
-            }
-        }
         long deadline = nowMillis() + service.timeoutMillis(request);
         // The callbacks must not keep the request alive: the parsed values reuse the memory reserved for its body.
         Caller caller = request.caller();
