@@ -97,13 +97,13 @@ class ScriptedLockIT extends ScriptedClientFixture {
     }
 
     @Test
-    void aLongWaitKeepsItsLeaseId() {
+    void aWaitThatEndsEarlyContinuesWithItsLeaseId() {
         onAcquire = first -> {
             onAcquire = second -> grant(second, 1);
             problem(409, "lock-timeout").handle(first);
         };
         ScriptedNode node = node(this::answer);
-        Lease lease = clientOf(node).lock("a").request().lease().await();
+        Lease lease = clientOf(node).lock("a").acquire(Duration.ofSeconds(20)).await();
 
         assertEquals(2, node.calls.size());
         assertEquals(List.of(lease.id().toString()), node.distinct("Idempotency-Key"));

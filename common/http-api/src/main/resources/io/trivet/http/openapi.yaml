@@ -603,6 +603,7 @@ paths:
       tags: [locks]
       operationId: releaseLock
       summary: Release a lock
+      description: If the lease still waits, it leaves the queue, and its waiting request gets 409 `lock-timeout`.
       parameters:
         - $ref: '#/components/parameters/LeaseId'
       responses:

@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeyState;
+import io.trivet.core.data.Operation.Action;
 import io.trivet.core.limit.LimitName;
 import io.trivet.core.lock.LockCodec;
 import io.trivet.core.lock.LockState;
 import io.trivet.fixture.LimitAssertions;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -171,6 +174,35 @@ class LockEndpointsTest {
             assertTrue(fencingNumber(last.read().is(200).json()) > fencingNumber(next));
         }
         assertEquals(0, SERVER.metric("lock.waiters"));
+    }
+
+    /** The release overtakes the request that takes the waiter's turn, so only the leader can notice it. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aReleasedWaiterDoesNotGetTheLock(int permits) {
+        String acquire = LONG + "&permits=" + permits;
+        List<JsonObject> holders = Stream.generate(
+                        () -> SERVER.post(acquire).is(200).json())
+                .limit(permits)
+                .toList();
+        UUID id = UUID.randomUUID();
+        try (RawHttpClient waiter = SERVER.connect()) {
+            waiter.send(HttpTestServer.request("POST", acquire + "&wait=30s", new byte[0], "Idempotency-Key: " + id));
+            awaitWaiters(1);
+            Promise<Void> asked = Promise.promise();
+            Promise<Void> released = Promise.promise();
+            SERVER.workers.gate = operation -> operation.action() instanceof Action.Acquire && asked.tryComplete()
+                    ? released.future()
+                    : Future.succeededFuture();
+            SERVER.delete(of(holders.getFirst())).is(204);
+            awaitThat(asked.future()::isComplete);
+
+            SERVER.delete(LOCK + "?lease_id=" + id).is(204);
+            SERVER.run(released::complete);
+            waiter.read().problem(409, "lock-timeout");
+        }
+        assertEquals(
+                permits - 1, SERVER.get(LOCK).json().getJsonArray("holders").size());
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.trivet.core.data.Operation.Action.Abandon;
 import io.trivet.core.data.Operation.Action.Acquire;
 import io.trivet.core.data.Operation.Action.OnLock;
 import io.trivet.core.data.Operation.Action.Release;
+import io.trivet.core.data.Precondition;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.data.WriteReply.Kind;
 import io.trivet.core.lock.LockState.Holder;
@@ -17,6 +18,13 @@ import java.util.function.UnaryOperator;
 
 /** Applies one action to a lock. This class has all rules that decide who holds a lock. */
 public final class LockChange {
+    /**
+     * The condition of an {@link Acquire} that continues a wait, and so must not bring back a released waiter. A leader
+     * of 2.0.0 understands it too, but checks only that the key exists.
+     */
+    public static final Precondition ONLY_KNOWN_LEASE = Precondition.ifPresent();
+
+    private final boolean mayJoinQueue;
     private final long now;
     private final List<Holder> holders;
     private final List<Waiter> waiters;
@@ -34,15 +42,16 @@ public final class LockChange {
         }
     }
 
-    private LockChange(LockState lock, long now) {
+    private LockChange(LockState lock, Precondition condition, long now) {
+        this.mayJoinQueue = !condition.equals(ONLY_KNOWN_LEASE);
         this.now = now;
         this.holders = new ArrayList<>(lock.holders());
         this.waiters = new ArrayList<>(lock.waiters());
     }
 
     /** @param fencingNumber the number for a new holder; it must be above all earlier numbers of the key */
-    public static Result apply(LockState before, OnLock action, long now, long fencingNumber) {
-        LockChange change = new LockChange(before.at(now), now);
+    public static Result apply(LockState before, OnLock action, Precondition condition, long now, long fencingNumber) {
+        LockChange change = new LockChange(before.at(now), condition, now);
         Optional<Kind> decline = change.run(action, fencingNumber);
         change.startTurns();
         LockState after = change.state();
@@ -71,6 +80,9 @@ public final class LockChange {
         Waiter waiter = new Waiter(
                 request.leaseId(), request.owner(), request.permits(), now + Math.max(1, request.waitMillis()));
         boolean isNew = waiters.stream().noneMatch(other -> other.leaseId().equals(request.leaseId()));
+        if (isNew && !mayJoinQueue) {
+            return Optional.of(Kind.PRECONDITION_FAILED);
+        }
         List<Waiter> before = List.copyOf(waiters);
         if (isNew) {
             waiters.add(waiter);

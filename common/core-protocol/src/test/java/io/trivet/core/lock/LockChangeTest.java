@@ -9,6 +9,7 @@ import io.trivet.core.data.Operation.Action.Acquire;
 import io.trivet.core.data.Operation.Action.OnLock;
 import io.trivet.core.data.Operation.Action.Release;
 import io.trivet.core.data.Operation.Action.Renew;
+import io.trivet.core.data.Precondition;
 import io.trivet.core.data.WriteReply.Kind;
 import io.trivet.core.lock.LockState.Holder;
 import java.util.HashMap;
@@ -161,7 +162,7 @@ class LockChangeTest {
     }
 
     private LockChange.Result apply(OnLock action) {
-        LockChange.Result result = LockChange.apply(lock, action, now, ++fencingNumber);
+        LockChange.Result result = LockChange.apply(lock, action, Precondition.NONE, now, ++fencingNumber);
         lock = LockCodec.decode(LockCodec.encode(result.lock())).orElseThrow();
         assertEquals(result.lock(), lock);
         return result;

@@ -5,6 +5,7 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Operation.Action.Acquire;
 import io.trivet.core.data.Precondition;
+import io.trivet.core.lock.LockChange;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.Caller;
 import io.trivet.http.server.ProblemException;
@@ -68,7 +69,8 @@ final class AcquireRequest {
             asking = true;
             askedAt = scheduler.nowMillis();
             Future<Void> allowed = answers == 0 ? Future.succeededFuture() : caller().requireStillAllowed();
-            allowed.compose(still -> submit(action.withWait(millisLeft()), request.audit()))
+            Precondition condition = answers == 0 ? Precondition.NONE : LockChange.ONLY_KNOWN_LEASE;
+            allowed.compose(still -> submit(action.withWait(millisLeft()), condition, request.audit()))
                     .onComplete(this::onAnswer);
         }
     }
@@ -108,7 +110,7 @@ final class AcquireRequest {
     private void abandon(long fencingNumber) {
         // The request ends first, so that the change of the lock cannot make it ask again.
         result.fail(new ProblemException(ProblemType.LOCK_TIMEOUT, "The client has disconnected."));
-        submit(new Action.Abandon(leaseId(), fencingNumber), Optional.empty());
+        submit(new Action.Abandon(leaseId(), fencingNumber), Precondition.NONE, Optional.empty());
     }
 
     /** The waiter keeps its place, because its client may ask another node. */
@@ -130,6 +132,11 @@ final class AcquireRequest {
                         problem.type(),
                         "The lock was not acquired, because this node is not ready or cannot reach the lock's replicas."
                                 + retry);
+            case PRECONDITION_FAILED ->
+                new ProblemException(
+                        ProblemType.LOCK_TIMEOUT,
+                        "The lock was not acquired, because this lease was released or has lost its place in the queue."
+                                + " To wait again, send a new request.");
             default -> problem;
         };
         return problem.type().status() < 409
@@ -137,9 +144,9 @@ final class AcquireRequest {
                 : advised.withField(LockParameters.LEASE_ID, leaseId().toString());
     }
 
-    private Future<WriteReceipt> submit(Action step, Optional<RequestAudit> audit) {
+    private Future<WriteReceipt> submit(Action step, Precondition condition, Optional<RequestAudit> audit) {
         long timeoutMillis = service.timeoutMillis(answers == 0 ? request : request.afterQueue(0));
-        WriteOptions options = new WriteOptions(caller(), audit, Precondition.NONE, timeoutMillis, Optional.empty());
+        WriteOptions options = new WriteOptions(caller(), audit, condition, timeoutMillis, Optional.empty());
         return Future.succeededFuture().compose(now -> service.write(key, step, options));
     }
 

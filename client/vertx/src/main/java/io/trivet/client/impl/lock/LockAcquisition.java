@@ -77,7 +77,9 @@ final class LockAcquisition implements LockRequest {
                 : Problem.local("lease-expired", "The lease was over before it was confirmed. Use a longer lease.");
         mustRelease |= answer.succeeded() || call.certainty.isInDoubt() || problem.status() == 503;
         boolean timedOut = problem.type().equals(TIMEOUT);
-        if (isLast || result.future().isComplete() || !timedOut && !problem.isTemporary()) {
+        // A node ends a wait early if the lease has lost its place in the queue.
+        boolean endedEarly = timedOut && ResponseTimes.now() < deadline;
+        if (isLast && !endedEarly || result.future().isComplete() || !timedOut && !problem.isTemporary()) {
             giveUp(problem);
             return;
         }

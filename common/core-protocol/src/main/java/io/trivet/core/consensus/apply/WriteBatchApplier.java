@@ -256,15 +256,15 @@ public final class WriteBatchApplier {
         if (before.isEmpty()) {
             return decline(operation, mayBeDuplicate, Kind.NOT_A_LOCK);
         }
-        LockChange.Result result = LockChange.apply(before.get(), action, wallClockMillis, nextFencingNumber());
+        LockChange.Result result =
+                LockChange.apply(before.get(), action, operation.precondition(), wallClockMillis, nextFencingNumber());
         LockState after = result.lock();
         if (result.decline().isEmpty() || !after.equals(before.get())) {
             write(LockCodec.encode(after), after.isEmpty() ? 0 : state.version() + 1, after.expiresAt());
         }
-        if (result.decline().isPresent()) {
-            return decline(operation, mayBeDuplicate, result.decline().get());
-        }
-        return record(operation, result.addGrantTo(reply(after.isEmpty() ? Kind.DELETED : Kind.REPLACED, 0)));
+        return result.decline().isPresent()
+                ? decline(operation, mayBeDuplicate, result.decline().get())
+                : record(operation, result.addGrantTo(reply(after.isEmpty() ? Kind.DELETED : Kind.REPLACED, 0)));
     }
 
     private OperationOutcome decline(Operation operation, boolean mayBeDuplicate, Kind kind) {
