@@ -7,6 +7,7 @@ import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.RecentOperations;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.WriteReply;
+import io.trivet.core.sharing.SitePlan;
 import io.trivet.core.watch.Change;
 import io.trivet.fixture.SimWallClock;
 import io.trivet.simulation.answer.AnswerCheck;
@@ -44,7 +45,14 @@ public final class SimAnswers {
         return names;
     }
 
-    static TrueState stateOf(Row row, long now) {
+    /** An answer that shows an internal key is wrong, so the check must not know these keys. */
+    static void addChosen(AnswerCheck check, Bytes key, Row row, long now) {
+        if (!SitePlan.isInternal(key)) {
+            check.addState(nameOf(key), stateOf(row, now));
+        }
+    }
+
+    private static TrueState stateOf(Row row, long now) {
         KeyState state = row.state();
         Map<String, Object> fields = fieldsOf(metadataOf(state), state.content().value());
         fields.put("stamp", row.stamp());

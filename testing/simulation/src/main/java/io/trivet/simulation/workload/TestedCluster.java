@@ -4,7 +4,6 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
-import io.trivet.core.data.Row;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.sharing.SitePlan;
 import io.trivet.fixture.VirtualTime;
@@ -40,7 +39,7 @@ public abstract class TestedCluster {
     private final Optional<TransactionHistory> transactions;
     private final FencingCheck fencing = new FencingCheck();
     private final VersionCheck versions = new VersionCheck();
-    private final Invariants invariants = new Invariants(this::onChosen);
+    private final Invariants invariants;
     private final CallHistory history = new CallHistory();
     private final AnswerCheck answers;
     private final RecentLists lists;
@@ -55,7 +54,9 @@ public abstract class TestedCluster {
         this.profile = profile;
         this.trace = trace;
         this.counters = counters;
-        this.answers = new AnswerCheck(counters.answers);
+        AnswerCheck check = new AnswerCheck(counters.answers);
+        this.answers = check;
+        this.invariants = new Invariants((key, row) -> SimAnswers.addChosen(check, key, row, microsOf(time)));
         this.digest = new RunDigest(time);
         this.lists = new RecentLists(profile.kind() == RunProfile.Kind.LISTS);
         this.transactions = withTransactions ? Optional.of(new TransactionHistory()) : Optional.empty();
@@ -63,13 +64,6 @@ public abstract class TestedCluster {
                 invariants.onChosenRow((key, row) -> SitePlan.isInternal(key) || key.startsWith(BURST_PREFIX)
                         ? Optional.empty()
                         : all.applied().onChosen(key, row).or(() -> versions.onChosen(key, row))));
-    }
-
-    /** An answer that shows an internal key is wrong, so the check must not know these keys. */
-    private void onChosen(Bytes key, Row row) {
-        if (!SitePlan.isInternal(key)) {
-            answers.addState(SimAnswers.nameOf(key), SimAnswers.stateOf(row, nowMicros()));
-        }
     }
 
     /** Returns the gateways that clients may use now. */
@@ -214,6 +208,10 @@ public abstract class TestedCluster {
 
     /** Each event counts as one microsecond, so the history keeps the order of events within a millisecond. */
     public long nowMicros() {
+        return microsOf(time);
+    }
+
+    private static long microsOf(VirtualTime time) {
         return time.now() * 1_000 + Math.min(999, time.executedNow());
     }
 
