@@ -20,11 +20,11 @@ public final class AnswerCounts {
 
     private final Map<String, Count> byKind = new TreeMap<>();
 
-    void addJudged(String kind, boolean duringChange) {
+    public void addJudged(String kind, boolean duringChange) {
         byKind.merge(kind, new Count(1, duringChange ? 1 : 0, 0), Count::plus);
     }
 
-    void addUnjudged(String kind) {
+    public void addUnjudged(String kind) {
         byKind.merge(kind, new Count(0, 0, 1), Count::plus);
     }
 

@@ -1,5 +1,6 @@
 package io.trivet.simulation.mutant;
 
+import io.trivet.simulation.answer.AnswerCounts;
 import io.trivet.simulation.run.LogCapture;
 import io.trivet.simulation.run.RunCounters;
 import io.trivet.simulation.run.RunOptions;
@@ -17,7 +18,8 @@ final class PatchedClassLoader extends ClassLoader {
             RunOptions.class.getName(),
             LogCapture.class.getName(),
             RunResult.class.getName(),
-            RunCounters.class.getName());
+            RunCounters.class.getName(),
+            AnswerCounts.class.getName());
 
     private final Map<String, byte[]> patched;
 
