@@ -57,6 +57,7 @@ record KeySemantics(ValueIndex values, EtagIndex etags) {
 
     private Kind kind(KeyModel state, IndexedCall op) {
         Precondition condition = op.call().condition();
+        // The product's own code judges conditions. BruteForceComparisonTest compares it with independent rules.
         Optional<Kind> refusal =
                 condition.equals(Precondition.NONE) ? Optional.empty() : condition.check(asState(state));
         return refusal.orElseGet(() -> unconditionally(state, op.call().action()));

@@ -1,7 +1,9 @@
 package io.trivet.simulation.node;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.ListedKey;
 import io.trivet.core.data.Operation.Action;
+import io.trivet.core.listing.KeyListing;
 import io.trivet.core.routing.GatewayResult;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.simulation.run.SeededRandom;
@@ -37,10 +39,17 @@ final class ServiceCheck {
             expect(
                     "a snapshot of " + keys.get(0),
                     gateway -> calls.list(gateway, keys.get(0), true, calls.usualTimeoutMillis())
-                            .expecting(page -> page.items().size() == 1));
+                            .onSuccess(page -> requireOnly(keys.get(0), page)));
         }
     }
 
+    private void requireOnly(Bytes key, KeyListing.Page page) {
+        if (!page.items().stream().map(ListedKey::key).toList().equals(List.of(key))) {
+            cluster.invariants().report("a snapshot of the new key " + key + " shows " + page);
+        }
+    }
+
+    /** The list is not compared with these puts, because a burst's write of unknown outcome can still take effect. */
     void checkKeysOfBursts() {
         Action put = new Action.Put(Bytes.EMPTY, "", Action.NO_TTL);
         IntStream.range(0, Bursts.KEYS).mapToObj(Bursts::key).forEach(key -> expectServed(put, key));

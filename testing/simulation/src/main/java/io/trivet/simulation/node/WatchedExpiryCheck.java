@@ -22,6 +22,7 @@ import java.util.Set;
  */
 final class WatchedExpiryCheck {
     static final long DURATION_MILLIS = 13_000;
+    private static final String LEASES = "lease/";
     private static final int KEYS = 8;
     private static final long LIMIT_MILLIS = 1_000;
     /** By this time, the gateways have dropped the prefixes of earlier watchers. */
@@ -44,10 +45,10 @@ final class WatchedExpiryCheck {
     void start() {
         watch("other/");
         for (int i = 0; i < KEYS; i++) {
-            Bytes key = Bytes.utf8("lease/" + i);
+            Bytes key = Bytes.utf8(LEASES + i);
             cluster.time().schedule(WATCH_AT - 1_000 + random.below(2_000), () -> write(key));
         }
-        cluster.time().schedule(WATCH_AT, () -> watch("lease/"));
+        cluster.time().schedule(WATCH_AT, () -> watch(LEASES));
         if (random.oneIn(2)) {
             cluster.time().schedule(WATCH_AT + 1_200, () -> replaceLeaders(cluster, random));
         }
@@ -58,7 +59,8 @@ final class WatchedExpiryCheck {
                 .process()
                 .watches()
                 .watch(new WatchFilter(Bytes.utf8(prefix), false), Optional.empty(), event -> {
-                    reset |= event instanceof WatchEvent.Reset || event instanceof WatchEvent.Gap;
+                    reset |= prefix.equals(LEASES)
+                            && (event instanceof WatchEvent.Reset || event instanceof WatchEvent.Gap);
                     if (event instanceof WatchEvent.Changed changed) {
                         changed.changes().stream()
                                 .filter(change -> change.kind() == Change.Kind.EXPIRE)

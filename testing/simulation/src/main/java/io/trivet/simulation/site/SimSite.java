@@ -109,7 +109,7 @@ final class SimSite implements ConsensusListener {
                         time.schedule(PLAN_PAUSES * settings.pauseMillis(), () -> followPlan(records, links, time)));
     }
 
-    /** Every failure but a {@link LinkException} is a bug. */
+    /** Faults cause a {@link LinkException}, a failed call or a timeout, so only Java's own exceptions are bugs. */
     void onFailure(Throwable cause) {
         cluster.trace().add(() -> "a link step fails: " + cause.getMessage());
         if (cause.getClass().getName().startsWith("java.")) {

@@ -37,6 +37,7 @@ public final class FencingCheck {
      * @param before the result of {@link #highest} when the call began
      */
     Optional<String> check(Bytes key, long before, GatewayResult result) {
+        // Declines, failures and reads of absent keys have no number to check. Linearizability judges them.
         boolean valid = true;
         if (result instanceof GatewayResult.Done done && !done.reply().isDecline()) {
             WriteReply reply = done.reply();
@@ -53,7 +54,7 @@ public final class FencingCheck {
                 : Optional.of("wrong fencing number for " + key + " after " + before + ": " + result);
     }
 
-    /** Returns false if the same change was reported with another number. */
+    /** Returns false if the same change was reported with another number. All deletes have version 0. */
     private boolean record(ValueState state, long number) {
         highest.merge(state.key(), number, Math::max);
         return state.version() == 0 || numbers.computeIfAbsent(state, first -> number) == number;

@@ -156,6 +156,7 @@ public final class TransactionHistory {
         for (TransactionRequest.Item item : sent.request.operations()) {
             if (item.isRead()) {
                 sent.result
+                        // A replay returns no reads.
                         .filter(told -> !told.replayed())
                         .ifPresent(told -> reads.put(
                                 item.key(),
