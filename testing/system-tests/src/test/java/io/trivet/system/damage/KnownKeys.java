@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -30,7 +31,7 @@ public final class KnownKeys {
 
     private static final int HOT_KEYS = 8;
     private static final int PARALLEL_REQUESTS = 30;
-    private static final String ABSENT = "";
+    private static final String ABSENT = "(absent)";
 
     /** A failover may fail requests for a moment. A key that fails for longer is not being served. */
     private static final Duration FAILOVER = Duration.ofSeconds(15);
@@ -64,8 +65,10 @@ public final class KnownKeys {
             if (!unconfirmed.containsKey(key)) {
                 String value = deletes.test(key) ? ABSENT : newValue(key);
                 unconfirmed.put(key, value);
-                HttpMethod method = value.equals(ABSENT) ? HttpMethod.DELETE : HttpMethod.PUT;
-                answers.put(key, gateway.send(new Request(method, path(key), Map.of(), value)));
+                Request request = value.equals(ABSENT)
+                        ? new Request(HttpMethod.DELETE, path(key), Map.of(), "")
+                        : new Request(HttpMethod.PUT, path(key), Map.of(), value);
+                answers.put(key, gateway.send(request));
             }
         }
         answers.forEach((key, answer) -> {
@@ -123,11 +126,12 @@ public final class KnownKeys {
                         item -> item.getString("key"),
                         item -> item.getJsonObject("value").getString("text")));
         keysWith("k").forEach(key -> {
-            String value = shown.getOrDefault("k" + key, ABSENT);
+            String value = Objects.requireNonNullElse(shown.remove("k" + key), ABSENT);
             assertTrue(
                     mayHave(key, value),
                     () -> "k%d must be '%.40s', but %s has '%.40s'".formatted(key, confirmed.get(key), name, value));
         });
+        assertTrue(shown.isEmpty(), () -> name + " has keys that nobody has written: " + shown.keySet());
     }
 
     /** Sends the request for the first page at once. The result waits for all pages. */

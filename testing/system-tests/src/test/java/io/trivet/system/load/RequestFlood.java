@@ -120,6 +120,7 @@ public final class RequestFlood {
     private void assertAcceptedSucceeded(int tolerated) {
         loop.run(() -> {
             int refused = answers.getOrDefault(Integer.toString(REFUSED), 0);
+            // A read may overtake the first write of its key. Other loads check the values.
             int done = answers.getOrDefault("200", 0) + answers.getOrDefault("201", 0) + answers.getOrDefault("404", 0);
             int other = sent - refused - done;
             if (other * 1_000L > (long) tolerated * (sent - refused)) {

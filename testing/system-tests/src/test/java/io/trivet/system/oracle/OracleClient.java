@@ -94,6 +94,7 @@ final class OracleClient {
         }
         Map<String, Object> fields = new TreeMap<>();
         object.forEach(field -> fields.put(field.getKey(), describe(field.getValue(), call)));
+        // Error texts, node names and raw indexes differ between the servers, and Trivet sends no metadata of Raft.
         fields.keySet().removeAll(List.of("What", "Node", "CreateIndex", "ModifyIndex"));
         fields.keySet().removeAll(List.of("Index", "KnownLeader", "LastContact", "ConsistencyLevel"));
         String key = object.getString("Key");

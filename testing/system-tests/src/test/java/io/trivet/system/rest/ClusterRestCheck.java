@@ -6,6 +6,7 @@ import static io.trivet.system.rest.LoadData.newKey;
 
 import io.trivet.core.limit.LimitName;
 import io.trivet.fixture.TestRun;
+import io.trivet.system.check.GuaranteeViolation;
 import io.trivet.system.rest.LoadClients.Reply;
 import io.trivet.system.support.ParallelJobs;
 import io.trivet.system.support.TimedWait;
@@ -100,7 +101,7 @@ public final class ClusterRestCheck {
         cluster.ports().forEach(port -> awaitNothingInUse(port, Map.of(), POLL_TIME.plus(PATIENCE)));
     }
 
-    /** Repeats only the probes that have failed. */
+    /** Repeats only the probes that have failed. A wrong answer ends the check at once. */
     private static <T> void awaitAll(String what, List<T> items, LoadClients clients, Function<T, Future<?>> probe) {
         List<T> left = new ArrayList<>(items);
         TimedWait.until("waiting for all " + what + " to serve", PATIENCE, () -> {
@@ -110,7 +111,9 @@ public final class ClusterRestCheck {
                     PROBING_CLIENTS,
                     item -> probe.apply(item)
                             .map(served -> left.remove(item))
-                            .otherwise(failure -> failures.add(failure.getMessage())));
+                            .recover(failure -> failure instanceof GuaranteeViolation
+                                    ? Future.failedFuture(failure)
+                                    : Future.succeededFuture(failures.add(failure.getMessage()))));
             return failures.stream().findFirst().map(first -> left.size() + " fail. " + first);
         });
     }
@@ -163,10 +166,13 @@ public final class ClusterRestCheck {
     }
 
     private static Future<?> expect(LoadClients clients, HttpCall call, String text) {
-        return clients.send(call)
-                .compose(reply -> reply.isOk() && reply.body().toString().contains(text)
-                        ? Future.succeededFuture()
-                        : Future.failedFuture(call + " gets " + reply));
+        return clients.send(call).compose(reply -> {
+            boolean isAnswered = reply.isOk() || reply.status() == 404;
+            if (isAnswered && !reply.body().toString().contains(text)) {
+                throw new GuaranteeViolation("%s must show '%s', but gets %s", call, text, reply);
+            }
+            return reply.isOk() ? Future.succeededFuture() : Future.failedFuture(call + " gets " + reply);
+        });
     }
 
     /** Background work uses some limits for a moment. So each must be seen at rest once, but not all at once. */
