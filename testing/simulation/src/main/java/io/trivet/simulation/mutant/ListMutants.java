@@ -152,7 +152,7 @@ final class ListMutants {
                     Scenario.ESTIMATE_DURING_INTENT,
                     in("LaneScan").replace("request.snapshotId() == LaneQuery.ESTIMATE", "false")));
 
-    /** Only runs with transactions check that the reads of a snapshot have one moment. */
+    /** Runs with transactions have the most snapshots, and also check their order among the transactions. */
     static final List<Mutant> ACROSS_KEYS = List.of(
             Mutant.of(
                     "unchanged-in-one-round: a snapshot needs only one unchanged lane",

@@ -49,6 +49,7 @@ record SimCalls(NodeCluster cluster, SeededRandom random) {
                 ""));
     }
 
+    /** No check judges these lists, because the keys of bursts expire even in runs whose clocks are wrong. */
     Future<KeyListing.Page> list(SimNode gateway, Bytes prefix, boolean snapshot, int timeoutMillis) {
         KeyListing.Query query = new KeyListing.Query(
                 KeySpan.of(prefix, Bytes.EMPTY), pageKeys(), true, 1 << 20, snapshot, timeoutMillis);

@@ -109,6 +109,7 @@ public final class CheckingListener implements ConsensusListener {
     @Override
     public void onVerified(int partition, Ballot ballot) {
         cluster.counters().verified++;
+        cluster.invariants().onVerified(partition, ballot);
         cluster.trace().add(() -> node + " has verified p" + partition + " " + ballot);
     }
 

@@ -36,6 +36,7 @@ public final class Invariants {
         private final Row row;
         private WorkerSet stored = WorkerSet.empty();
         private boolean chosen;
+        private boolean mayBeShown;
 
         SentRow(Row row) {
             this.row = row;
@@ -206,9 +207,7 @@ public final class Invariants {
 
     private void recordChosen(Register register, SentRow sent) {
         Row row = sent.row;
-        if (!sent.chosen && register.partition != ClusterMap.MAP_PARTITION) {
-            firstChosen.accept(register.key, row);
-        }
+        announce(register, sent);
         sent.chosen = true;
         if (register.partition != ClusterMap.MAP_PARTITION && !register.key.equals(PartitionMetadata.KEY)) {
             chosenRowCheck.apply(register.key, row).ifPresent(this::report);
@@ -216,6 +215,26 @@ public final class Invariants {
         if (!isPurged(register, row)) {
             newestChosen.merge(register, row, (a, b) -> b.stamp().isAbove(a.stamp()) ? b : a);
         }
+    }
+
+    private void announce(Register register, SentRow sent) {
+        if (!sent.mayBeShown && register.partition != ClusterMap.MAP_PARTITION) {
+            firstChosen.accept(register.key, sent.row);
+        }
+        sent.mayBeShown = true;
+    }
+
+    /** A verified leader lists a row that only a later config's quorum holds, without having read it. */
+    void onVerified(int partition, Ballot ballot) {
+        rows.forEach((register, sentRows) -> {
+            RowStamp newest = newestChosenRow(partition, register.key).map(Row::stamp).orElse(RowStamp.NONE);
+            sentRows.values().stream()
+                    .filter(sent -> register.partition == partition && sent.row.stamp().isAbove(newest))
+                    .filter(sent -> !sent.mayBeShown && sent.stored.contains(ballot.worker()))
+                    .filter(sent -> sent.row.stamp().ballot().epoch() < ballot.epoch())
+                    .filter(sent -> !isPurged(register, sent.row) && isHeldByLaterQuorum(partition, sent, ballot))
+                    .forEach(sent -> announce(register, sent));
+        });
     }
 
     private SentRow sentRow(Register register, Row row) {
