@@ -42,14 +42,13 @@ final class RandomOperations {
         if (draw < 86) {
             return new Choice(key, new Operation.Action.Delete(), Precondition.NONE);
         }
-        if (draw < 97) {
+        if (draw < 94) {
             return new Choice(key, new Operation.Action.Increment(random.between(1, 3)), Precondition.NONE);
         }
-        boolean expiry = cluster.profile().load().expiry();
-        return new Choice(
-                key,
-                expiry ? new Operation.Action.Touch(random.between(50, 800)) : new Operation.Action.Get(),
-                Precondition.NONE);
+        // An expiry would soon hide that a watcher has missed the touch.
+        boolean expires = cluster.profile().load().expiry() && random.oneIn(2);
+        long ttl = expires ? random.between(50, 800) : Operation.Action.NO_TTL;
+        return new Choice(key, new Operation.Action.Touch(ttl), Precondition.NONE);
     }
 
     private static Choice conditional(
