@@ -1,5 +1,7 @@
 package io.trivet.simulation.node;
 
+import io.trivet.simulation.workload.TestedCluster;
+import java.util.function.Predicate;
 import io.trivet.core.backup.BackupDriver;
 import io.trivet.core.backup.BackupRequest;
 import io.trivet.core.backup.BackupSettings;
@@ -95,12 +97,18 @@ final class SimBackup implements BackupSink {
         // The file of a backup does not have the time of a write.
         page.fields().remove("time");
         entries.forEach(entry -> entry.fields().remove("time"));
-        if (cluster.transactions().isEmpty()) {
-            cluster.answers().addSnapshot(new AnswerCheck.Request("backup", micros, micros + 999, gateway), page);
-            return;
-        }
-        // A transaction can take effect before the moment and be applied much later, so only a search finds the cut.
+        // A transaction can take effect before the moment and be applied much later, so only a search finds its cut.
         cluster.answers().addPage(new AnswerCheck.Request("backup", invoked, Long.MAX_VALUE, gateway), page);
+        if (cluster.transactions().isEmpty()) {
+            Predicate<String> isPlain = key -> !key.startsWith(TestedCluster.BURST_PREFIX.text());
+            ShownPage plain = ShownPage.whole(selection.where(isPlain), page.fields(), entries.stream().filter(entry -> isPlain.test(entry.name())).toList());
+            cluster.answers().addSnapshot(new AnswerCheck.Request("moment of a backup", micros, micros + 999, gateway), plain);
+        } else {
+            addCut(selection, saved, micros);
+        }
+    }
+
+    private void addCut(Selection selection, Map<Bytes, ListedKey> saved, long micros) {
         SortedMap<Bytes, CallResult> reads = new TreeMap<>();
         IntStream.range(0, cluster.profile().shape().keys())
                 .mapToObj(cluster::key)
