@@ -19,9 +19,9 @@ CONSTANT Operations
 
 VARIABLES
     watermark,   \* the highest operation that any purged tombstone had
-    purging,     \* for each ballot, the replicas that have confirmed the leader's tombstone
-    purges       \* all Purge messages so far; like an Accept, each may arrive at any time
-purge == <<watermark, purging, purges>>
+    purges,      \* all Purge messages so far; like an Accept, each may arrive at any time
+    reported     \* for each ballot, the tombstones that the replicas have reported so far
+purge == <<watermark, purges>>
 
 IsAbsent(row) == row.ballot = 0
 IsTombstone(row) == ~IsAbsent(row) /\ row.writes[Len(row.writes)] % 2 = 0
@@ -38,8 +38,8 @@ Init ==
     /\ leader = [b \in Ballots |-> IF b = 1 THEN [NewLeader EXCEPT !.known = FirstRow] ELSE NewLeader]
     /\ sent = {[ballot |-> 1, row |-> FirstRow]}
     /\ watermark = 0
-    /\ purging = [b \in Ballots |-> {}]
     /\ purges = {}
+    /\ reported = [b \in Ballots |-> {}]
 
 \* ChosenRow.state: a key without a row starts from the watermark.
 Forgotten(row) == IF IsAbsent(row) /\ Obeys("inherit-the-watermark") THEN watermark ELSE row.forgotten
@@ -48,34 +48,37 @@ Forgotten(row) == IF IsAbsent(row) /\ Obeys("inherit-the-watermark") THEN waterm
 Apply(b, id) ==
     /\ IsIdle(b) /\ id > Forgotten(leader[b].known)
     /\ Send(b, [NextRow(b) EXCEPT !.writes = Append(@, id), !.forgotten = id])
-    /\ purging' = [purging EXCEPT ![b] = {}]
-    /\ UNCHANGED <<watermark, purges>>
+    /\ UNCHANGED purge
 
 (* TombstonePurge.isAllowed: all Accepts of the deleted value have at most *)
 (* the tombstone's ballot. A replica that has promised a higher ballot     *)
 (* refuses them, even after the tombstone has gone. The code also waits if *)
 (* a repair has sent the key under this ballot. This model shows that      *)
 (* safety does not need that.                                              *)
-MayPurge(b) ==
-    /\ IsIdle(b) /\ IsTombstone(leader[b].known)
-    /\ Obeys("purge-under-newer-ballot") => leader[b].known.ballot < b
+IsAllowed(b, tombstone) == Obeys("purge-under-newer-ballot") => tombstone.ballot < b
 
-\* TombstonePurge.readAllReplicas: w has promised this ballot, and has exactly this tombstone.
-ConfirmTombstone(w, b) ==
-    /\ MayPurge(b) /\ promise[w] = b /\ HasSameStamp(stored[w], leader[b].known)
-    /\ purging' = [purging EXCEPT ![b] = @ \cup {w}]
-    /\ UNCHANGED <<register, watermark, purges>>
+(* ExpirySweep.listAllReplicas: each replica that has promised the ballot  *)
+(* reports its tombstone. The sweep asks outside the key's queue, so the   *)
+(* leader may not know the key yet, and may write it before it uses the    *)
+(* reports. The fallback TombstonePurge.readAllReplicas asks in the queue. *)
+(* A report only allows further steps, so Next collects all possible ones. *)
+Reports(b) ==
+    {[from |-> w, row |-> stored[w]] :
+        w \in {v \in Workers : promise[v] = b /\ IsTombstone(stored[v]) /\ IsAllowed(b, stored[v])}}
 
-\* TombstonePurge.isEnough: a replica that has missed the delete would bring the value back.
+(* TombstonePurge.isStillPurgeable: in the key's queue, only reports of    *)
+(* the known row count. TombstonePurge.isEnough: a replica that has missed *)
+(* the delete would bring the value back.                                  *)
 IsConfirmed(b) ==
-    /\ MayPurge(b)
-    /\ IF Obeys("purge-only-if-everywhere") THEN purging[b] = Workers ELSE purging[b] \in Majorities(Workers)
+    LET holders == {report.from : report \in {r \in reported[b] : HasSameStamp(r.row, leader[b].known)}} IN
+    /\ IsIdle(b)
+    /\ IF Obeys("purge-only-if-everywhere") THEN holders = Workers ELSE holders \in Majorities(Workers)
 
 \* TombstonePurge.raiseWatermark
 RaiseWatermark(b) ==
     /\ IsConfirmed(b)
     /\ watermark' = Max({watermark, leader[b].known.forgotten})
-    /\ UNCHANGED <<register, purging, purges>>
+    /\ UNCHANGED <<register, purges>>
 
 \* TombstonePurge.purge: the leader takes the key for absent at once, and waits for no replica.
 SendPurge(b) ==
@@ -83,7 +86,6 @@ SendPurge(b) ==
     /\ Obeys("watermark-before-purge") => watermark >= leader[b].known.forgotten
     /\ purges' = purges \cup {[ballot |-> b, row |-> leader[b].known]}
     /\ Know(b, Without(leader[b].known))
-    /\ purging' = [purging EXCEPT ![b] = {}]
     /\ UNCHANGED watermark
 
 \* Acceptor.purge: the key may have a new value by now, which must stay.
@@ -114,17 +116,18 @@ StepOfBallot(b) ==
     \/ Learn(b, quorums) \/ LearnPurged(b) \/ Choose(b, quorums) \/ Spread(b)
     \/ \E w \in Workers : Promise(w, b) \/ Answer(w, b, quorums) \/ Repair(w, b)
 
-Next ==
+Step ==
     \/ \E b \in Ballots :
         \/ StepOfBallot(b) /\ UNCHANGED purge
         \/ \E id \in Operations : Apply(b, id)
-        \/ \E w \in Workers : ConfirmTombstone(w, b)
         \/ RaiseWatermark(b) \/ SendPurge(b)
     \/ \E w \in Workers :
         \/ \E message \in sent : Accept(w, message) /\ UNCHANGED purge
         \/ \E message \in purges : Remove(w, message)
 
-Spec == Init /\ [][Next]_<<register, purge>>
+Next == Step /\ reported' = [b \in Ballots |-> reported[b] \cup Reports(b)']
+
+Spec == Init /\ [][Next]_<<register, purge, reported>>
 
 (***************************************************************************)
 (* The invariants. A delete is a write, so NoWriteIsLost and               *)
@@ -136,6 +139,8 @@ LateRetryHasNoEffect == \A m \in sent : Cardinality(Range(m.row.writes)) = Len(m
 (***************************************************************************)
 (* States that the models must reach                                       *)
 (***************************************************************************)
+
+AllConfirmBeforeKeyIsKnown == \E b \in Ballots : ~Knows(b) /\ {report.from : report \in reported[b]} = Workers
 
 NoRowIsLeft == \A w \in Workers : IsAbsent(stored[w])
 
