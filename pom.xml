@@ -139,7 +139,6 @@
     <!-- The profile "coverage" puts its agent here. -->
     <tests.agent/>
     <tests.skipQuick>false</tests.skipQuick>
-    <excludedGroups>long</excludedGroups>
     <!-- The SBOM takes several seconds. SECURITY.md has the command that writes it. -->
     <cyclonedx.skip>true</cyclonedx.skip>
 
@@ -634,7 +633,7 @@
         </property>
       </activation>
       <properties>
-        <excludedGroups>long,not-short</excludedGroups>
+        <excludedGroups>not-short</excludedGroups>
       </properties>
     </profile>
     <!-- Makes the slow tests longer and stricter, for an idle machine: ./mvnw verify -Pfull -Dlong -->
@@ -647,7 +646,6 @@
       </activation>
       <properties>
         <tests.java>-XX:TieredStopAtLevel=4</tests.java>
-        <excludedGroups>none</excludedGroups>
       </properties>
     </profile>
 

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -249,7 +248,6 @@ final class ConsoleIT {
 
     @Test
     @Order(11)
-    @Tag("long")
     void addsAWorkerAndDrainsIt() {
         screen.recordMoves();
         screen.press("add");
@@ -288,7 +286,6 @@ final class ConsoleIT {
 
     @Test
     @Order(13)
-    @Tag("long")
     void theTourLeadsThroughAllSixSteps() {
         screen.awaitSeconds(8);
         page.click("#tour-open");

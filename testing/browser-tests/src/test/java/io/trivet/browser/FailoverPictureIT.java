@@ -4,11 +4,9 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
 import java.io.IOException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Records the frames of the README's animation. {@code docs/internals/console.md} says how to join them. */
-@Tag("long")
 final class FailoverPictureIT {
     private static final int WIDTH = 1_280;
     private static final int HEIGHT = 920;

@@ -7,11 +7,9 @@ import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
 import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the consoles of {@code trivet local --sites 2}. */
-@Tag("long")
 final class LinkedSitesConsoleIT {
 
     @Test

@@ -17,7 +17,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.runner.Description;
@@ -42,7 +41,7 @@ final class VertxSuitesIT {
 
     @TestFactory
     Stream<DynamicTest> maps() {
-        return testsOf(MapSuite.class).filter(test -> !test.getDisplayName().contains("Ttl"));
+        return testsOf(MapSuite.class);
     }
 
     @TestFactory
@@ -50,14 +49,6 @@ final class VertxSuitesIT {
         return testsOf(CounterSuite.class);
     }
 
-    /** Depends on timing, like {@link #locks}. */
-    @Tag("long")
-    @TestFactory
-    Stream<DynamicTest> expiry() {
-        return testsOf(MapSuite.class).filter(test -> test.getDisplayName().contains("Ttl"));
-    }
-
-    @Tag("long")
     @TestFactory
     Stream<DynamicTest> locks() {
         return testsOf(LockSuite.class);

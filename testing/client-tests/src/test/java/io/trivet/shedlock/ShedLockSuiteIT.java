@@ -10,11 +10,9 @@ import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs ShedLock's own tests. They sleep and depend on timing, so {@code verify} leaves them out. */
-@Tag("long")
+/** Runs ShedLock's own tests. */
 @ExtendWith(TrivetExtension.class)
 final class ShedLockSuiteIT extends AbstractExtensibleLockProviderIntegrationTest {
     private TrivetClient client;

@@ -31,14 +31,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Clients of the library increment counters while a worker crashes. With {@code -Dlong}, all nodes are killed and
- * paused in turn, and the test also limits how long the clients wait.
+ * Clients of the library increment counters while nodes are killed and paused in turn. With {@code -Dshort}, only one
+ * worker crashes. With {@code -Dlong}, the test also limits how long the clients wait.
  */
 final class ClientFaultsIT {
     private static final int CLIENTS = TestRun.LONG ? 64 : 8;
     private static final List<String> COUNTERS =
             IntStream.range(0, 1_000).mapToObj(number -> "counter/" + number).toList();
-    private static final int MINUTES = Integer.getInteger("minutes", 10);
+    private static final int MINUTES = Integer.getInteger("minutes", TestRun.LONG ? 10 : 0);
 
     private static final int TOLERATED_PER_THOUSAND = 10;
 
@@ -64,9 +64,9 @@ final class ClientFaultsIT {
 
     @Test
     void countersStayExactAndClientsAreServed() throws TimeoutException, IOException {
-        TrivetClusterOptions options = TestRun.LONG
-                ? new TrivetClusterOptions().setWorkers(4).setControllers(2).setRealistic(true)
-                : new TrivetClusterOptions().setWorkers(3).setControllers(1);
+        TrivetClusterOptions options = TestRun.SHORT
+                ? new TrivetClusterOptions().setWorkers(3).setControllers(1)
+                : new TrivetClusterOptions().setWorkers(4).setControllers(2).setRealistic(true);
         StallMonitor stalls =
                 StallMonitor.ofJvm((from, until) -> longestStallNanos.accumulateAndGet(until - from, Math::max));
         try (stalls;
@@ -94,12 +94,12 @@ final class ClientFaultsIT {
                 .toList();
         TimedWait.sleep(TestRun.LONG ? WARM_UP : Duration.ZERO);
         int from = tally.seconds();
-        if (TestRun.LONG) {
+        if (TestRun.SHORT) {
+            crashAWorker(cluster, clients.get(0));
+        } else {
             for (int round = 0; round < MIN_ROUNDS || tally.seconds() - from < MINUTES * 60; round++) {
                 causeFault(cluster, round);
             }
-        } else {
-            crashAWorker(cluster, clients.get(0));
         }
         int until = tally.seconds();
         stopped = true;

@@ -9,7 +9,6 @@ import io.trivet.fixture.Waits;
 import io.trivet.local.cluster.TlsMode;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.system.cluster.ClientEventLoop;
-import io.trivet.system.cluster.ClusterUnderTest;
 import io.trivet.system.cluster.LocalTestCluster;
 import io.trivet.system.cluster.LoopbackCut;
 import io.trivet.system.cluster.NodeUnderTest;
@@ -158,7 +157,6 @@ class ConsulSystemIT {
         }));
     }
 
-    /** With {@code -Dlong}, this also prints the CPU time that the queries cost while nothing changes. */
     @Test
     @Order(1)
     void aThousandBlockingQueriesSeeEachChange() throws IOException {
@@ -171,34 +169,9 @@ class ConsulSystemIT {
                             .toList();
                     fixture.log("All queries have seen a change of %d prefixes after %s ms.", prefixes, millis);
                 }
-                if (TestRun.LONG) {
-                    queries.stagger();
-                    measureIdleCpu("with");
-                    queries.change(BlockingQueries.PREFIXES);
-                }
-            }
-            if (TestRun.LONG) {
-                measureIdleCpu("without");
+                TimedWait.sleep(IDLE_TIME);
+                queries.change(BlockingQueries.PREFIXES);
             }
         });
-    }
-
-    private void measureIdleCpu(String with) {
-
-        long before = cpuMillis();
-        TimedWait.sleep(IDLE_TIME);
-        fixture.log(
-                "Nodes and databases use %.1f %% of a core %s queries.",
-                100.0 * (cpuMillis() - before) / IDLE_TIME.toMillis(), with);
-    }
-
-    private long cpuMillis() {
-        return cluster.workersWithData().stream()
-                .flatMap(worker -> Stream.of(worker, ClusterUnderTest.databaseOf(worker)))
-                .map(name -> ProcessHandle.of(cluster.pidOf(name)).orElseThrow())
-                .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
-                .flatMap(process -> process.info().totalCpuDuration().stream())
-                .mapToLong(Duration::toMillis)
-                .sum();
     }
 }

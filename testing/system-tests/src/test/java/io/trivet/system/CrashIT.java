@@ -38,15 +38,15 @@ class CrashIT {
             fixture.bulkKeys().assertOnlyStatuses("201");
             fixture.log("Read back through other nodes: %s.", fixture.bulkKeys().read());
             fixture.bulkKeys().assertOnlyStatuses("200");
-            if (TestRun.LONG) {
+            if (!TestRun.SHORT) {
                 fixture.flood();
             }
             fixture.load().start();
             fixture.load().awaitEveryKeyServed();
 
             withFault("the PostgreSQL of w3 paused", "pause pg3", this::writeAndReadAll, "unpause pg3");
-            // Without -Dlong, HealingIT and LinkedSitesIT kill single nodes.
-            if (TestRun.LONG) {
+            // With -Dshort, HealingIT and LinkedSitesIT kill single nodes.
+            if (!TestRun.SHORT) {
                 withFault("w2 killed", "kill w2", this::writeAndReadAll, "start w2");
                 withFault("the only controller killed", "kill c1", () -> {}, "start c1");
             }

@@ -82,9 +82,6 @@ class HealingIT {
             loseWorker();
             if (!TestRun.SHORT) {
                 replaceWorker();
-            }
-            // Without -Dlong, kubernetes-test and AddRemoveWorkersIT add and remove workers.
-            if (TestRun.LONG) {
                 growByTwo();
                 shrinkByTwo();
             }

@@ -64,9 +64,9 @@ class LinkedSitesIT {
 
     @Test
     void losesNoWrite() throws IOException {
-        eu = new SiteUnderTest("eu", exchange, TestRun.LONG);
+        eu = new SiteUnderTest("eu", exchange, !TestRun.SHORT);
         eu.start(loop.vertx());
-        us = new SiteUnderTest("us", exchange, TestRun.LONG);
+        us = new SiteUnderTest("us", exchange, !TestRun.SHORT);
         us.start(loop.vertx());
         us.client().put("private", "only in us").await();
         link();
@@ -161,9 +161,7 @@ class LinkedSitesIT {
     }
 
     private void breakNodes() {
-        List<NodeUnderTest> nodes =
-                TestRun.LONG ? eu.cluster().nodes() : eu.cluster().controllers();
-        for (NodeUnderTest node : nodes) {
+        for (NodeUnderTest node : eu.cluster().nodes()) {
             List<String> names = List.of(node.name());
             eu.cluster().pause(names);
             us.cluster().kill(names);
@@ -181,7 +179,7 @@ class LinkedSitesIT {
         eu.catchUpWith(us);
         removeTheHome();
         us.close();
-        us = new SiteUnderTest("us", exchange, TestRun.LONG);
+        us = new SiteUnderTest("us", exchange, !TestRun.SHORT);
         us.start(loop.vertx());
         us.run("trivet restore backups/ --skip shared/ --skip home/").exits(0);
         link();

@@ -51,7 +51,7 @@ class RefillIT {
             cluster.killDirectly("w1");
             startNewTimeline("pg1");
             assertFails("run 'trivet refill'", () -> cluster.run("start", "w1"));
-            if (TestRun.LONG) {
+            if (!TestRun.SHORT) {
                 refusesWithoutConfirmationOrQuorum();
             }
             fixture.log("%s", refill("--yes"));

@@ -14,7 +14,6 @@ import io.trivet.core.routing.LeaderSearch;
 import io.trivet.core.routing.RequestTimeline;
 import io.trivet.core.transaction.TransactionOutcome;
 import io.trivet.core.transaction.TransactionRequest;
-import io.trivet.fixture.TestRun;
 import io.trivet.fixture.VirtualTime;
 import io.trivet.simulation.run.RunOptions;
 import io.trivet.simulation.run.RunProfile;
@@ -27,7 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -55,7 +53,6 @@ final class MessageGrowthIT {
     @ParameterizedTest
     @CsvSource({"3, 128", "6, 128", "9, 128", "30, 256", "100, 512"})
     void onlyListsAndTheIdleClusterCostMoreWithMoreWorkers(int workers, int partitions) {
-        Assumptions.assumeTrue(workers < 30 || TestRun.LONG, "the large clusters need -Dlong");
         start(workers, partitions);
         System.out.printf("%d workers, %d partitions%n", workers, partitions);
         // A list asks each other worker once.

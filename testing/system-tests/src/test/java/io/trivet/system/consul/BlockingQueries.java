@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
 
@@ -32,7 +31,6 @@ public final class BlockingQueries {
     private final ConsulClient consul;
     private final List<NodeUnderTest> nodes;
     private long flags;
-    private volatile boolean staggered;
 
     /** Returns when each query has its first result. The queries end when you close the loop. */
     public BlockingQueries(ClientEventLoop loop, List<NodeUnderTest> nodes) {
@@ -40,24 +38,19 @@ public final class BlockingQueries {
         this.nodes = nodes;
         write(PREFIXES);
         // The lowest index that can block.
-        IntStream.range(0, QUERIES).forEach(query -> ask(query, new Reply(0, 2, ""), FULL_WAIT_MILLIS));
+        IntStream.range(0, QUERIES).forEach(query -> ask(query, new Reply(0, 2, "")));
         awaitSeen(PREFIXES);
     }
 
-    private void ask(int query, Reply last, int waitMillis) {
+    private void ask(int query, Reply last) {
         String path = "/v1/kv/watched/%d/?recurse&index=%d&wait=%dms"
-                .formatted(query * PREFIXES / QUERIES, last.index(), waitMillis);
+                .formatted(query * PREFIXES / QUERIES, last.index(), FULL_WAIT_MILLIS);
         consul.get(nodes.get(query % nodes.size()), path).onSuccess(reply -> {
             boolean changed = !reply.text().equals(last.text());
             if (reply.status() != 200 || Long.signum(reply.index() - last.index()) != (changed ? 1 : 0)) {
                 failures.add(reply + " after " + last);
             } else {
-                ask(
-                        query,
-                        reply,
-                        staggered && changed
-                                ? ThreadLocalRandom.current().nextInt(1, FULL_WAIT_MILLIS)
-                                : FULL_WAIT_MILLIS);
+                ask(query, reply);
                 seenFlags.set(
                         query, new JsonArray(reply.text()).getJsonObject(0).getLong("Flags"));
             }
@@ -70,13 +63,6 @@ public final class BlockingQueries {
         long start = System.nanoTime();
         awaitSeen(prefixes);
         return Duration.ofNanos(System.nanoTime() - start).toMillis();
-    }
-
-    /** Makes the waits end at different times, as those of independent clients do. They then share fewer reads. */
-    public void stagger() {
-        staggered = true;
-        change(PREFIXES);
-        staggered = false;
     }
 
     private void write(int prefixes) {
