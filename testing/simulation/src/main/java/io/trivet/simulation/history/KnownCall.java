@@ -38,9 +38,10 @@ public record KnownCall(
         boolean expires(boolean expiredBefore) {
             if (action instanceof Operation.Action.Put put) {
                 return put.ttlMillis() != Operation.Action.NO_TTL;
+            } else if (action instanceof Operation.Action.Touch touch) {
+                return touch.ttlMillis() != Operation.Action.NO_TTL;
             }
-            return action instanceof Operation.Action.Touch
-                    || expiredBefore && reply.kind() == WriteReply.Kind.REPLACED;
+            return expiredBefore && reply.kind() == WriteReply.Kind.REPLACED;
         }
     }
 
