@@ -76,7 +76,7 @@ final class SimNodeProcess {
         this.gateway = node.openGateway(main, node.endpoint());
         this.leaders =
                 new RpcLeaderClient(node.endpoint(), node.view(), membership.directory(), new LeaderSearch(gateway));
-        this.watches = new SimWatchHub(leaders, main);
+        this.watches = new SimWatchHub(leaders, main, cluster.invariants());
         membership.maps().onNewer(map -> cluster.onMap(machine, map));
         membership.maps().onNewer(map -> {
             if (map.clusterVersion() > membership.maps().release().highest()) {

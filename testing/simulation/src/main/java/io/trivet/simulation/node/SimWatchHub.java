@@ -1,5 +1,7 @@
 package io.trivet.simulation.node;
 
+import io.trivet.core.watch.ChangeBatch.PartitionChanges;
+import io.trivet.simulation.workload.Invariants;
 import io.trivet.core.Scheduler;
 import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.topology.ClusterMap;
@@ -21,11 +23,13 @@ final class SimWatchHub implements WatchFeedClient {
 
     private final WatchFeedClient leaders;
     private final Scheduler time;
+    private final Invariants invariants;
     private final WatchHub hub;
 
     private final Map<String, Long> rejectedUntil = new HashMap<>();
 
-    SimWatchHub(WatchFeedClient leaders, Scheduler time) {
+    SimWatchHub(WatchFeedClient leaders, Scheduler time, Invariants invariants) {
+        this.invariants = invariants;
         this.leaders = leaders;
         this.time = time;
         this.hub = new WatchHub(this, time, KEEP_ALIVE_MILLIS);
@@ -59,6 +63,13 @@ final class SimWatchHub implements WatchFeedClient {
     public Future<ChangeBatch> poll(String address, ChangePoll poll, long limitMillis) {
         return time.nowMillis() < rejectedUntil.getOrDefault(address, Long.MIN_VALUE)
                 ? Future.failedFuture("the poll was rejected")
-                : leaders.poll(address, poll, limitMillis);
+                : leaders.poll(address, poll, limitMillis).onSuccess(batch -> batch.partitions().forEach(this::check));
+    }
+
+    /** A wrong position seldom lasts until an event id or a failover reveals it, but the next response always does. */
+    private void check(PartitionChanges response) {
+        response.changes().stream()
+                .filter(change -> change.stamp().ballot().isBelow(response.from().ballot()))
+                .forEach(change -> invariants.report("the position " + response.from() + " did not cover " + change));
     }
 }
