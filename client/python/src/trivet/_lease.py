@@ -182,7 +182,8 @@ class LockLease(AsyncLease):
                 certainty.add_doubt()
                 raise _expired_error()
             except LockTimeoutError as error:
-                if request.wait_until == deadline:
+                # A node ends a wait early if the lease has lost its place in the queue.
+                if time.monotonic() >= deadline:
                     message = f"The lock {self.key!r} was not acquired in time, because others hold it or wait for it."
                     raise LockTimeoutError(message, error.type, error.status, error.details) from None
             except NotDoneError as error:
