@@ -92,6 +92,17 @@ public final class AnswerCheck {
         });
     }
 
+    /** For a snapshot that was refused, because it had more keys than this limit. */
+    public void addTooLarge(Request request, Selection selection, int limit) {
+        add(request, () -> {
+            long most = selected(selection).values().stream()
+                    .filter(key -> key.possible(request.from, request.until).stream()
+                            .anyMatch(step -> step.state().isPresent()))
+                    .count();
+            return Optional.of("at most " + most + " keys existed").filter(text -> most <= limit);
+        });
+    }
+
     /** For an answer that the client cannot read, or that is wrong whatever the keys are. */
     public void addViolation(Request request, String reason) {
         add(request, () -> Optional.of(reason));

@@ -46,9 +46,9 @@ final class KeyTimeline {
         return unexpired(since(rankOf(byNumber.lastKey()), now), now);
     }
 
-    private static List<Step> unexpired(List<Step> steps, long time) {
+    private List<Step> unexpired(List<Step> steps, long time) {
         steps.removeIf(
-                step -> step.state.expiry().filter(end -> end.latest() < time).isPresent());
+                step -> expiryOf(step.state).filter(end -> end.latest() < time).isPresent());
         return steps;
     }
 
@@ -63,12 +63,16 @@ final class KeyTimeline {
         return steps;
     }
 
-    /** A value has not expired if the next write has continued its versions. */
     private Optional<TrueState> expiredAfter(TrueState value) {
-        Map.Entry<Long, List<TrueState>> next = value.expiry().isEmpty() ? null : byNumber.higherEntry(value.number());
-        return value.expiry()
-                .filter(end -> next == null || next.getValue().getFirst().version() != value.version() + 1)
+        return expiryOf(value)
                 .map(end -> TrueState.of(value.number(), 0, end.fields(), Math.max(value.earliest(), end.earliest())));
+    }
+
+    /** A value has never expired if the very next write has continued its versions, even if that write was slow. */
+    private Optional<TrueState.Expiry> expiryOf(TrueState value) {
+        return value.expiry()
+                .filter(end -> byNumber.getOrDefault(value.number() + 1, List.of()).stream()
+                        .noneMatch(next -> next.version() == value.version() + 1));
     }
 
     void forgetBefore(long time) {

@@ -1,7 +1,5 @@
 package io.trivet.simulation.node;
 
-import io.trivet.simulation.workload.TestedCluster;
-import java.util.function.Predicate;
 import io.trivet.core.backup.BackupDriver;
 import io.trivet.core.backup.BackupRequest;
 import io.trivet.core.backup.BackupSettings;
@@ -14,23 +12,23 @@ import io.trivet.core.topology.ClusterMap;
 import io.trivet.fixture.SimScheduler;
 import io.trivet.simulation.answer.AnswerCheck;
 import io.trivet.simulation.answer.Selection;
-import io.trivet.simulation.answer.ShownEntry;
 import io.trivet.simulation.answer.ShownPage;
 import io.trivet.simulation.history.BackupCut;
 import io.trivet.simulation.history.CallResult;
 import io.trivet.simulation.run.SeededRandom;
 import io.trivet.simulation.workload.SimAnswers;
+import io.trivet.simulation.workload.TestedCluster;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Runs the real {@link BackupDriver} at a node. A complete backup must show the millisecond that it names. */
 final class SimBackup implements BackupSink {
@@ -82,45 +80,49 @@ final class SimBackup implements BackupSink {
         SortedMap<Bytes, ListedKey> saved = new TreeMap<>(copied);
         updated.forEach((key, item) -> saved.compute(key, (same, earlier) -> item.orElse(null)));
         cluster.trace().add(() -> gateway + " has backed up at " + micros / 1_000 + ": " + saved.values());
-        // A backup may keep an expired value, which a restore leaves out. Leaders may disagree about such a value.
-        Set<String> expiring = saved.values().stream()
-                .filter(item ->
-                        item.key().startsWith(prefix) && item.expiresAt() <= wallClockMillis + EXPIRY_MARGIN_MILLIS)
-                .map(item -> SimAnswers.nameOf(item.key()))
-                .collect(Collectors.toSet());
-        Selection selection = Selection.of(prefix.text()).where(key -> !expiring.contains(key));
-        List<ShownEntry> entries = saved.values().stream()
-                .map(SimAnswers::entryOf)
-                .filter(entry -> !expiring.contains(entry.name()))
-                .toList();
-        ShownPage page = ShownPage.whole(selection, SimAnswers.fields(true), entries);
-        // The file of a backup does not have the time of a write.
-        page.fields().remove("time");
-        entries.forEach(entry -> entry.fields().remove("time"));
+        // A backup may keep an expired value, which a restore leaves out.
+        Predicate<ListedKey> isLive = item -> item.expiresAt() > wallClockMillis + EXPIRY_MARGIN_MILLIS;
+        Predicate<ListedKey> isClear = isLive.or(item -> item.expiresAt() < wallClockMillis - EXPIRY_MARGIN_MILLIS);
+        List<ListedKey> live = saved.values().stream().filter(isLive).toList();
+        Selection all = Selection.of(prefix.text());
+        Selection clear =
+                all.where(key -> Stream.ofNullable(saved.get(Bytes.utf8(key))).allMatch(isClear));
         // A transaction can take effect before the moment and be applied much later, so only a search finds its cut.
+        ShownPage page = pageOf(
+                all.where(key -> Stream.ofNullable(saved.get(Bytes.utf8(key))).allMatch(isLive)), live);
         cluster.answers().addPage(new AnswerCheck.Request("backup", invoked, Long.MAX_VALUE, gateway), page);
         if (cluster.transactions().isEmpty()) {
-            Predicate<String> isPlain = key -> !key.startsWith(TestedCluster.BURST_PREFIX.text());
-            ShownPage plain = ShownPage.whole(selection.where(isPlain), page.fields(), entries.stream().filter(entry -> isPlain.test(entry.name())).toList());
-            cluster.answers().addSnapshot(new AnswerCheck.Request("moment of a backup", micros, micros + 999, gateway), plain);
+            String bursts = TestedCluster.BURST_PREFIX.text();
+            List<ListedKey> plain = live.stream()
+                    .filter(item -> !item.key().text().startsWith(bursts))
+                    .toList();
+            AnswerCheck.Request moment = new AnswerCheck.Request("moment of a backup", micros, micros + 999, gateway);
+            cluster.answers().addSnapshot(moment, pageOf(clear.where(key -> !key.startsWith(bursts)), plain));
         } else {
-            addCut(selection, saved, micros);
+            addCut(clear, live, micros);
         }
     }
 
-    private void addCut(Selection selection, Map<Bytes, ListedKey> saved, long micros) {
+    /** The file of a backup does not have the time of a write. */
+    private static ShownPage pageOf(Selection selection, List<ListedKey> items) {
+        ShownPage page = ShownPage.whole(
+                selection,
+                SimAnswers.fields(true),
+                items.stream().map(SimAnswers::entryOf).toList());
+        page.fields().remove("time");
+        page.entries().forEach(entry -> entry.fields().remove("time"));
+        return page;
+    }
+
+    private void addCut(Selection selection, List<ListedKey> live, long micros) {
         SortedMap<Bytes, CallResult> reads = new TreeMap<>();
         IntStream.range(0, cluster.profile().shape().keys())
                 .mapToObj(cluster::key)
                 .filter(key -> selection.contains(key.text()))
-                .forEach(key -> reads.put(key, readOf(saved.get(key))));
-        cluster.transactions().get().addBackup(new BackupCut(micros, micros + 999, reads));
-    }
-
-    private static CallResult readOf(ListedKey item) {
-        return item == null
-                ? CallResult.ABSENT
-                : CallResult.seen(item.value().orElseThrow(), item.etag(), item.version());
+                .forEach(key -> reads.put(key, CallResult.ABSENT));
+        live.forEach(item ->
+                reads.replace(item.key(), CallResult.seen(item.value().orElseThrow(), item.etag(), item.version())));
+        cluster.transactions().orElseThrow().addBackup(new BackupCut(micros, micros + 999, reads));
     }
 
     @Override

@@ -1,17 +1,17 @@
 package io.trivet.simulation.node;
 
-import io.trivet.core.watch.ChangeBatch.PartitionChanges;
-import io.trivet.simulation.workload.Invariants;
 import io.trivet.core.Scheduler;
 import io.trivet.core.limit.LimitRegistry;
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.watch.ChangeBatch;
+import io.trivet.core.watch.ChangeBatch.PartitionChanges;
 import io.trivet.core.watch.ChangePoll;
 import io.trivet.core.watch.WatchCursor;
 import io.trivet.core.watch.WatchFeedClient;
 import io.trivet.core.watch.WatchFilter;
 import io.trivet.core.watch.WatchHub;
 import io.trivet.core.watch.WatchListener;
+import io.trivet.simulation.workload.Invariants;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
@@ -63,13 +63,15 @@ final class SimWatchHub implements WatchFeedClient {
     public Future<ChangeBatch> poll(String address, ChangePoll poll, long limitMillis) {
         return time.nowMillis() < rejectedUntil.getOrDefault(address, Long.MIN_VALUE)
                 ? Future.failedFuture("the poll was rejected")
-                : leaders.poll(address, poll, limitMillis).onSuccess(batch -> batch.partitions().forEach(this::check));
+                : leaders.poll(address, poll, limitMillis)
+                        .onSuccess(batch -> batch.partitions().forEach(this::check));
     }
 
     /** A wrong position seldom lasts until an event id or a failover reveals it, but the next response always does. */
     private void check(PartitionChanges response) {
         response.changes().stream()
-                .filter(change -> change.stamp().ballot().isBelow(response.from().ballot()))
+                .filter(change ->
+                        change.stamp().ballot().isBelow(response.from().ballot()))
                 .forEach(change -> invariants.report("the position " + response.from() + " did not cover " + change));
     }
 }

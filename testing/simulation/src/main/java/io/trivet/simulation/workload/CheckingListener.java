@@ -12,9 +12,6 @@ import java.util.Optional;
 
 /** Passes the consensus events of one node to the invariants, the counters and the trace. */
 public final class CheckingListener implements ConsensusListener {
-    /** A new leader needs about this time until it is verified, and until the gateways know it. */
-    private static final long TAKEOVER_MICROS = 50_000;
-
     private final TestedCluster cluster;
     private final Object node;
 
@@ -26,7 +23,7 @@ public final class CheckingListener implements ConsensusListener {
     @Override
     public void onElected(int partition, Ballot ballot, PartitionConfig config) {
         cluster.counters().elections++;
-        cluster.answers().addLeaderChange(cluster.nowMicros(), cluster.nowMicros() + TAKEOVER_MICROS);
+        cluster.onElected(partition, ballot.worker());
         cluster.invariants().onElected(partition, ballot, config);
         cluster.trace().add(() -> node + " leads p" + partition + " " + ballot + " with config " + config);
     }

@@ -6,6 +6,7 @@ import io.trivet.core.data.OperationId;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.WriteReply;
 import io.trivet.core.sharing.SitePlan;
+import io.trivet.core.topology.ClusterMap;
 import io.trivet.fixture.VirtualTime;
 import io.trivet.simulation.answer.AnswerCheck;
 import io.trivet.simulation.history.CallHistory;
@@ -18,7 +19,9 @@ import io.trivet.simulation.run.RunDigest;
 import io.trivet.simulation.run.RunProfile;
 import io.trivet.simulation.run.RunTrace;
 import io.trivet.simulation.run.SeededRandom;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -31,6 +34,10 @@ public abstract class TestedCluster {
     /** The history leaves out the keys of bursts. */
     public static final Bytes BURST_PREFIX = Bytes.utf8("burst/");
 
+    /** A new leader needs about this time until it is verified, and until the gateways know it. */
+    private static final long FAILOVER_MICROS = 50_000;
+
+    private final Map<Integer, Integer> leaders = new HashMap<>();
     private final VirtualTime time;
     private final RunProfile profile;
     private final RunTrace trace;
@@ -177,6 +184,13 @@ public abstract class TestedCluster {
 
     public AnswerCheck answers() {
         return answers;
+    }
+
+    void onElected(int partition, int worker) {
+        Integer former = leaders.put(partition, worker);
+        if (former != null && former != worker && partition != ClusterMap.MAP_PARTITION) {
+            answers.addLeaderChange(nowMicros(), nowMicros() + FAILOVER_MICROS);
+        }
     }
 
     /** No later list may show an older state than this write. */
