@@ -42,6 +42,11 @@ final class KeyTimeline {
         return unexpired(since(seenRanks.lowerEntry(from).getValue(), until), from);
     }
 
+    /** Also returns a value that has expired, unless a later write had replaced it. */
+    List<Step> stored(long from, long until) {
+        return since(rankOf(seenRanks.lowerEntry(from).getValue() / 2), until);
+    }
+
     List<Step> newest(long now) {
         return unexpired(since(rankOf(byNumber.lastKey()), now), now);
     }

@@ -16,14 +16,15 @@ public record Selection(
         Comparator<String> order,
         Optional<String> delimiter,
         Optional<String> after,
-        boolean withDeleted) {
+        boolean withDeleted,
+ boolean withExpired) {
 
     public static Selection of(String prefix) {
-        return new Selection(prefix, key -> true, Comparator.naturalOrder(), Optional.empty(), Optional.empty(), false);
+        return new Selection(prefix, key -> true, Comparator.naturalOrder(), Optional.empty(), Optional.empty(), false, false);
     }
 
     public Selection where(Predicate<String> test) {
-        return new Selection(prefix, filter.and(test), order, delimiter, after, withDeleted);
+        return new Selection(prefix, filter.and(test), order, delimiter, after, withDeleted, withExpired);
     }
 
     public Selection from(String start) {
@@ -35,19 +36,24 @@ public record Selection(
     }
 
     public Selection reversed() {
-        return new Selection(prefix, filter, order.reversed(), delimiter, after, withDeleted);
+        return new Selection(prefix, filter, order.reversed(), delimiter, after, withDeleted, withExpired);
     }
 
     public Selection withDelimiter(String text) {
-        return new Selection(prefix, filter, order, Optional.of(text), after, withDeleted);
+        return new Selection(prefix, filter, order, Optional.of(text), after, withDeleted, withExpired);
     }
 
     public Selection after(String name) {
-        return new Selection(prefix, filter, order, delimiter, Optional.of(name), withDeleted);
+        return new Selection(prefix, filter, order, delimiter, Optional.of(name), withDeleted, withExpired);
     }
 
     public Selection andDeleted() {
-        return new Selection(prefix, filter, order, delimiter, after, true);
+        return new Selection(prefix, filter, order, delimiter, after, true, withExpired);
+    }
+
+    /** A backup may keep an expired value until its tombstone is written, because a restore leaves it out. */
+    public Selection andExpired() {
+        return new Selection(prefix, filter, order, delimiter, after, withDeleted, true);
     }
 
     public boolean contains(String key) {

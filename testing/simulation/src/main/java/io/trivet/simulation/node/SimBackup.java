@@ -32,9 +32,6 @@ import java.util.stream.Stream;
 
 /** Runs the real {@link BackupDriver} at a node. A complete backup must show the millisecond that it names. */
 final class SimBackup implements BackupSink {
-    /** Leaders with different clocks may disagree about a key that expires this soon. */
-    private static final long EXPIRY_MARGIN_MILLIS = 100;
-
     private final NodeCluster cluster;
     private final SimNode gateway;
     private final SimScheduler time;
@@ -80,26 +77,17 @@ final class SimBackup implements BackupSink {
         SortedMap<Bytes, ListedKey> saved = new TreeMap<>(copied);
         updated.forEach((key, item) -> saved.compute(key, (same, earlier) -> item.orElse(null)));
         cluster.trace().add(() -> gateway + " has backed up at " + micros / 1_000 + ": " + saved.values());
-        // A backup may keep an expired value, which a restore leaves out.
-        Predicate<ListedKey> isLive = item -> item.expiresAt() > wallClockMillis + EXPIRY_MARGIN_MILLIS;
-        Predicate<ListedKey> isClear = isLive.or(item -> item.expiresAt() < wallClockMillis - EXPIRY_MARGIN_MILLIS);
-        List<ListedKey> live = saved.values().stream().filter(isLive).toList();
-        Selection all = Selection.of(prefix.text());
-        Selection clear =
-                all.where(key -> Stream.ofNullable(saved.get(Bytes.utf8(key))).allMatch(isClear));
+        List<ListedKey> items = List.copyOf(saved.values());
+        Selection all = Selection.of(prefix.text()).andExpired();
         // A transaction can take effect before the moment and be applied much later, so only a search finds its cut.
-        ShownPage page = pageOf(
-                all.where(key -> Stream.ofNullable(saved.get(Bytes.utf8(key))).allMatch(isLive)), live);
-        cluster.answers().addPage(new AnswerCheck.Request("backup", invoked, Long.MAX_VALUE, gateway), page);
+        cluster.answers().addPage(new AnswerCheck.Request("backup", invoked, Long.MAX_VALUE, gateway), pageOf(all, items));
         if (cluster.transactions().isEmpty()) {
             String bursts = TestedCluster.BURST_PREFIX.text();
-            List<ListedKey> plain = live.stream()
-                    .filter(item -> !item.key().text().startsWith(bursts))
-                    .toList();
+            List<ListedKey> plain = items.stream().filter(item -> !item.key().text().startsWith(bursts)).toList();
             AnswerCheck.Request moment = new AnswerCheck.Request("moment of a backup", micros, micros + 999, gateway);
-            cluster.answers().addSnapshot(moment, pageOf(clear.where(key -> !key.startsWith(bursts)), plain));
+            cluster.answers().addSnapshot(moment, pageOf(all.where(key -> !key.startsWith(bursts)), plain));
         } else {
-            addCut(clear, live, micros);
+            addCut(all, items, micros);
         }
     }
 
@@ -114,13 +102,13 @@ final class SimBackup implements BackupSink {
         return page;
     }
 
-    private void addCut(Selection selection, List<ListedKey> live, long micros) {
+    private void addCut(Selection selection, List<ListedKey> items, long micros) {
         SortedMap<Bytes, CallResult> reads = new TreeMap<>();
         IntStream.range(0, cluster.profile().shape().keys())
                 .mapToObj(cluster::key)
                 .filter(key -> selection.contains(key.text()))
                 .forEach(key -> reads.put(key, CallResult.ABSENT));
-        live.forEach(item ->
+        items.forEach(item ->
                 reads.replace(item.key(), CallResult.seen(item.value().orElseThrow(), item.etag(), item.version())));
         cluster.transactions().orElseThrow().addBackup(new BackupCut(micros, micros + 999, reads));
     }
