@@ -1,10 +1,14 @@
 package io.trivet.system;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.trivet.fixture.TestRun;
 import io.trivet.local.cluster.TlsMode;
 import io.trivet.simulation.mutant.SourcePatch;
+import io.trivet.system.answers.DenseRun;
 import io.trivet.system.chaos.ChaosMutant;
 import io.trivet.system.chaos.ChaosRun;
 import io.trivet.system.check.GuaranteeViolation;
@@ -20,8 +24,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
-/** Checks linearizability on a real cluster under random faults. */
+/** Checks single keys and transactions under random faults, and all other reads under dense changes of leader. */
 class ChaosIT {
     private static final boolean BOTH_ROLES = Boolean.getBoolean("bothRoles");
     private static final int CONTROLLERS = BOTH_ROLES ? 0 : 2;
@@ -36,22 +41,35 @@ class ChaosIT {
             .map(ChaosMutant::named);
 
     @Test
-    void staysLinearizableUnderRandomFaults() throws IOException {
+    void staysLinearizableUnderRandomFaults() throws Throwable {
+        assumeFalse(mutant.filter(ChaosMutant::isDense).isPresent(), "The mutant is for the dense phase.");
+        runOrCatchMutant(() -> run(mutant));
+    }
+
+    @Test
+    void densePhaseGetsOnlyRightAnswers() throws Throwable {
+        assumeTrue(mutant.map(ChaosMutant::isDense).orElse(true), "The mutant is for the random faults.");
+        assumeFalse(clocks || Boolean.getBoolean("compose"), "These options are for the random faults.");
+        List<String> program = program(mutant.map(ChaosMutant::patch).stream().toList());
+        runOrCatchMutant(() -> {
+            try (DenseRun dense = new DenseRun(program, LOGS.resolve("dense"))) {
+                dense.run(TestRun.SHORT ? Duration.ZERO : time);
+            }
+        });
+    }
+
+    private void runOrCatchMutant(Executable phase) throws Throwable {
         if (mutant.isEmpty()) {
-            run(Optional.empty());
+            phase.execute();
         } else {
-            assertCaught(mutant.get());
+            String bug = mutant.get().text();
+            GuaranteeViolation caught = assertThrows(GuaranteeViolation.class, phase, "Not caught: " + bug);
+            System.out.printf("CAUGHT: %s, by: %s%n", bug, caught.getMessage());
         }
     }
 
-    private void assertCaught(ChaosMutant bug) throws IOException {
-        try {
-            run(Optional.of(bug));
-        } catch (GuaranteeViolation caught) {
-            System.out.printf("CAUGHT: %s, by: %s%n", bug.text(), caught.getMessage());
-            return;
-        }
-        throw new AssertionError("The mutant was not caught: " + bug.text());
+    private static List<String> program(List<SourcePatch> patches) throws IOException {
+        return patches.isEmpty() ? LocalTestCluster.PROGRAM : PatchedLauncher.command(patches);
     }
 
     private void run(Optional<ChaosMutant> bug) throws IOException {
@@ -65,19 +83,15 @@ class ChaosIT {
             if (clocks) {
                 patches.add(ClockOffset.PATCH);
             }
-            LocalTestCluster cluster = new LocalTestCluster(
-                    CONTROLLERS,
-                    WORKERS,
-                    patches.isEmpty() ? LocalTestCluster.PROGRAM : PatchedLauncher.command(patches),
-                    clocks,
-                    TlsMode.CLUSTER);
+            LocalTestCluster cluster =
+                    new LocalTestCluster(CONTROLLERS, WORKERS, program(patches), clocks, TlsMode.CLUSTER);
             run(cluster, Optional.of(cluster));
         }
     }
 
     private void run(ClusterUnderTest cluster, Optional<LocalTestCluster> resizable) throws IOException {
         try (ChaosRun chaos = new ChaosRun(cluster, resizable, seed, LOGS)) {
-            chaos.run(time);
+            chaos.run(TestRun.SHORT ? time.dividedBy(2) : time);
         }
     }
 }

@@ -135,6 +135,10 @@ final class BankLoad {
         });
     }
 
+    /**
+     * Checks only the sum, because many clients write each account and some outcomes stay unknown. {@code AnswerLoad}
+     * checks that a snapshot is current, but with less contention and without crashes.
+     */
     private Future<Completion> checkSnapshot() {
         String uri = "/v1/kv?consistency=snapshot&values=true&prefix=" + BankLedger.ACCOUNT_PREFIX;
         Sender through = longTimeout.at(random.nextInt());
@@ -186,7 +190,7 @@ final class BankLoad {
         return completion;
     }
 
-    /** Returns the values of the keys that exist. */
+    /** Leaves out the results of absent counters. {@link BankLedger#checkSum} notices an account that is left out. */
     private static Map<String, Long> numbers(Completion completion) {
         Map<String, Long> numbers = new HashMap<>();
         JsonObject json = new JsonObject(completion.answer().content());

@@ -1,5 +1,6 @@
 package io.trivet.system.chaos;
 
+import io.trivet.backup.format.BackupEntry;
 import io.trivet.client.TrivetClientOptions;
 import io.trivet.local.tools.HttpAccess;
 import io.trivet.system.check.BankLedger;
@@ -9,16 +10,23 @@ import io.trivet.system.cluster.ClientEventLoop;
 import io.trivet.system.cluster.ClusterInspector;
 import io.trivet.system.cluster.ClusterUnderTest;
 import io.trivet.system.cluster.LocalTestCluster;
+import io.trivet.system.cluster.NodeUnderTest;
 import io.trivet.system.cluster.TestHttpClient;
 import io.trivet.system.load.NodeRotation;
 import io.trivet.system.support.ProgressLog;
+import io.trivet.system.support.RepeatedCalls;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Runs single operations, a bank and backups against a cluster. Then it verifies their history and the stored data. */
 public final class CheckedLoad implements AutoCloseable {
@@ -41,8 +49,10 @@ public final class CheckedLoad implements AutoCloseable {
     private final TestHttpClient shortTimeoutHttp;
     private final ChaosLoad load;
     private final BankLoad bank;
-    private final BankBackups backups;
+    private final BackupTaker backupTaker;
     private final ClusterInspector inspector;
+    private final AtomicInteger checkedBackups = new AtomicInteger();
+    private RepeatedCalls backups;
 
     /**
      * @param prefix the keys of the single operations, which must not exist yet
@@ -51,7 +61,13 @@ public final class CheckedLoad implements AutoCloseable {
      * @param files the directory for the newest backup, and for the history after a failure
      */
     public record Options(
-            String prefix, LoadPace pace, HttpAccess access, Supplier<TrivetClientOptions> security, Path files) {}
+            String prefix, LoadPace pace, HttpAccess access, Supplier<TrivetClientOptions> security, Path files) {
+        public TrivetClientOptions clientOptions(List<NodeUnderTest> nodes) {
+            return security.get()
+                    .setAddresses(
+                            nodes.stream().map(node -> access.url(node.port())).toList());
+        }
+    }
 
     public CheckedLoad(ClusterUnderTest target, Options options, ProgressLog progress, SplittableRandom random) {
         this.target = target;
@@ -64,21 +80,12 @@ public final class CheckedLoad implements AutoCloseable {
         NodeRotation nodes = new NodeRotation(target.nodes());
         load = new ChaosLoad(loop, http, shortTimeoutHttp, nodes, recorder, options, random.split());
         bank = load.createBank(random.split());
-        backups = new BankBackups(
+        backupTaker = new BackupTaker(
                 loop.vertx(),
-                () -> clientOptions(nodes),
+                () -> options.clientOptions(nodes.all()),
                 options.files().resolve("bank.backup"),
-                options.pace(),
                 progress);
         inspector = new ClusterInspector(loop, http, target);
-    }
-
-    private TrivetClientOptions clientOptions(NodeRotation nodes) {
-        return options.security()
-                .get()
-                .setAddresses(nodes.all().stream()
-                        .map(node -> options.access().url(node.port()))
-                        .toList());
     }
 
     /**
@@ -100,8 +107,26 @@ public final class CheckedLoad implements AutoCloseable {
 
     public void start() throws IOException {
         bank.start();
-        backups.start();
+        Files.createDirectories(options.files());
+        backups = new RepeatedCalls(
+                "bank-backups", Duration.ofMillis(options.pace().backupPauseMillis()), this::checkBackup);
         load.start();
+    }
+
+    /**
+     * Checks only the accounts, because many clients write the other keys and some outcomes stay unknown. {@code
+     * AnswerLoad} checks every key of its backups.
+     */
+    private void checkBackup() {
+        backupTaker.take("").ifPresent(entries -> {
+            Map<String, Long> balances = entries.stream()
+                    .filter(entry -> entry.key().startsWith(BankLedger.ACCOUNT_PREFIX))
+                    .collect(Collectors.toMap(
+                            BackupEntry::key,
+                            entry -> Long.valueOf(new String(entry.value(), StandardCharsets.UTF_8))));
+            BankLedger.checkSum("The backup " + backupTaker.file().toAbsolutePath(), balances);
+            checkedBackups.incrementAndGet();
+        });
     }
 
     /** Fails if a client has already seen a violation. */
@@ -114,20 +139,21 @@ public final class CheckedLoad implements AutoCloseable {
     /** Whether enough transfers, reads, snapshots and backups of the bank have succeeded for faults of this length. */
     public boolean hasCheckedEnough(Duration time) {
         BankLoad.Counts counts = bank.counts();
-        return counts.transfers() >= MIN_TRANSFERS * time.toMinutes()
-                && counts.reads() >= MIN_READS * time.toMinutes()
-                && counts.snapshots() >= MIN_SNAPSHOTS * time.toMinutes()
-                && backups.checked() >= MIN_BACKUPS * time.toMinutes();
+        double minutes = time.toSeconds() / 60.0;
+        return counts.transfers() >= MIN_TRANSFERS * minutes
+                && counts.reads() >= MIN_READS * minutes
+                && counts.snapshots() >= MIN_SNAPSHOTS * minutes
+                && checkedBackups.get() >= MIN_BACKUPS * minutes;
     }
 
     /** Call this when all faults are repaired. The cluster must recover under load, and then the clients stop. */
     public void stop() {
         progress.log("All faults are repaired: %s.", load.summary());
-        progress.log("The bank: %s; %d backups.", bank.counts(), backups.checked());
+        progress.log("The bank: %s; %d backups.", bank.counts(), checkedBackups.get());
         inspector.awaitSettled();
         check();
         load.stop();
-        backups.stop();
+        backups.stop(Duration.ofMinutes(2));
         bank.stop();
     }
 
@@ -156,7 +182,7 @@ public final class CheckedLoad implements AutoCloseable {
 
     @Override
     public void close() {
-        backups.close();
+        Optional.ofNullable(backups).ifPresent(RepeatedCalls::close);
         http.close();
         shortTimeoutHttp.close();
         loop.close();

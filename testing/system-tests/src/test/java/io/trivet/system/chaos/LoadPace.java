@@ -15,7 +15,7 @@ public record LoadPace(
         long backupPauseMillis,
         int longTimeoutMillis,
         int shortTimeoutMillis) {
-    static final LoadPace FULL = new LoadPace(10, 0, 0, 1_000, 2_000, 600);
+    public static final LoadPace FULL = new LoadPace(10, 0, 0, 1_000, 2_000, 600);
 
     /** Lets two cores serve two sites. Short timeouts would overload them, because each costs a TLS handshake. */
     public static final LoadPace GENTLE = new LoadPace(3, 400, 1_200, 5_000, 6_000, 3_000);
