@@ -214,6 +214,10 @@ class SoakIT {
         sites().forEach(site -> SiteWriter.assertNothingLost(site, writers));
     }
 
+    /**
+     * Compares only the final state, because the shared keys and the bursts have no record of their states. {@code
+     * AnswerLoad} checks each update of another view, and the lists.
+     */
     private void awaitCurrentView(SiteUnderTest site) {
         TimedWait.until("waiting for the view of " + site.name(), Duration.ofSeconds(60), () -> {
             Map<String, String> seen = new TreeMap<>();

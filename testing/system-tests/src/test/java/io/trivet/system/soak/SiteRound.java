@@ -3,6 +3,7 @@ package io.trivet.system.soak;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.system.answers.AnswerLoad;
 import io.trivet.system.chaos.ChaosFault;
 import io.trivet.system.chaos.ChaosFault.Kind;
 import io.trivet.system.chaos.ChaosFaultGenerator;
@@ -61,13 +62,13 @@ public final class SiteRound implements AutoCloseable {
     private final LockedCounter locks;
     private final ClientEventLoop loop = new ClientEventLoop();
     private final SessionLoad sessions;
-    private final ShortWatches watches;
+    private final AnswerLoad answers;
     private final List<TimedCalls> timedCalls;
-    private final List<FolderLoad> folders;
     private final QuotaLoad quota;
     private final Instant start = Instant.now();
     private volatile Instant latestClockTime = start;
     private boolean loadIsSound = true;
+    private boolean answersAreSound = true;
     private boolean quotaIsSound = true;
 
     /** Starts the clients. */
@@ -95,15 +96,12 @@ public final class SiteRound implements AutoCloseable {
         locks = new LockedCounter(site.client());
         sessions =
                 new SessionLoad(loop, site.access(), site.cluster().nodes(), PREFIX + "consul/", Duration.ofSeconds(2));
-        watches = new ShortWatches(site.client());
+        answers = new AnswerLoad(site.cluster(), options, CLOCK_LEAD, progress);
+        answers.start();
         timedCalls = List.of(
                 TimedCalls.ofTransactions(site.client()),
                 TimedCalls.ofLists(site.client()),
                 TimedCalls.ofSnapshots(site.client()));
-        // Each round has another group, so the groups meet different leaders.
-        folders = Stream.of("@group-" + round + "/", "folder/")
-                .map(name -> new FolderLoad(site, loop, PREFIX + name))
-                .toList();
         quota = new QuotaLoad(site, load.inspector());
     }
 
@@ -204,6 +202,7 @@ public final class SiteRound implements AutoCloseable {
             failures.check("the restart of stopped nodes", this::restartStoppedNodes);
             assertTrue(load.inspector().settlesWithin(REPAIR_TIMEOUT), "The site does not heal, so the soak ends.");
         }
+        answersAreSound = answersAreSound && failures.check("the lists and watches", answers::check);
         quotaIsSound = quotaIsSound && failures.check("the count of the quota", quota::awaitRightCount);
     }
 
@@ -234,9 +233,11 @@ public final class SiteRound implements AutoCloseable {
         checkAndLog("the sessions", sessions::stopAndVerify);
         sessions.close();
         checkAndLog("the locks", locks::stopAndVerify);
-        checkAndLog("the watches", watches::stopAndVerify);
+        if (answersAreSound) {
+            checkAndLog("the lists and watches", answers::stopAndVerify);
+        }
+        answers.close();
         timedCalls.forEach(calls -> checkAndLog("the timed calls", calls::stopAndVerify));
-        folders.forEach(folder -> checkAndLog("the folders", folder::stopAndVerify));
         checkAndLog("the histories", histories::stopAndVerify);
     }
 
@@ -257,6 +258,7 @@ public final class SiteRound implements AutoCloseable {
     @Override
     public void close() throws IOException {
         load.saveHistory();
+        answers.close();
         sessions.close();
         loop.close();
         load.close();
