@@ -91,7 +91,7 @@ class ChaosIT {
 
     private void run(ClusterUnderTest cluster, Optional<LocalTestCluster> resizable) throws IOException {
         try (ChaosRun chaos = new ChaosRun(cluster, resizable, seed, LOGS)) {
-            chaos.run(TestRun.SHORT ? time.dividedBy(2) : time);
+            chaos.run(time);
         }
     }
 }
