@@ -17,10 +17,11 @@ public record Selection(
         Optional<String> delimiter,
         Optional<String> after,
         boolean withDeleted,
- boolean withExpired) {
+        boolean withExpired) {
 
     public static Selection of(String prefix) {
-        return new Selection(prefix, key -> true, Comparator.naturalOrder(), Optional.empty(), Optional.empty(), false, false);
+        return new Selection(
+                prefix, key -> true, Comparator.naturalOrder(), Optional.empty(), Optional.empty(), false, false);
     }
 
     public Selection where(Predicate<String> test) {

@@ -26,9 +26,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Runs the real {@link BackupDriver} at a node. A complete backup must show the millisecond that it names. */
 final class SimBackup implements BackupSink {
@@ -80,10 +78,13 @@ final class SimBackup implements BackupSink {
         List<ListedKey> items = List.copyOf(saved.values());
         Selection all = Selection.of(prefix.text()).andExpired();
         // A transaction can take effect before the moment and be applied much later, so only a search finds its cut.
-        cluster.answers().addPage(new AnswerCheck.Request("backup", invoked, Long.MAX_VALUE, gateway), pageOf(all, items));
+        cluster.answers()
+                .addPage(new AnswerCheck.Request("backup", invoked, Long.MAX_VALUE, gateway), pageOf(all, items));
         if (cluster.transactions().isEmpty()) {
             String bursts = TestedCluster.BURST_PREFIX.text();
-            List<ListedKey> plain = items.stream().filter(item -> !item.key().text().startsWith(bursts)).toList();
+            List<ListedKey> plain = items.stream()
+                    .filter(item -> !item.key().text().startsWith(bursts))
+                    .toList();
             AnswerCheck.Request moment = new AnswerCheck.Request("moment of a backup", micros, micros + 999, gateway);
             cluster.answers().addSnapshot(moment, pageOf(all.where(key -> !key.startsWith(bursts)), plain));
         } else {

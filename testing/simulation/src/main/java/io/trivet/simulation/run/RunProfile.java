@@ -78,11 +78,11 @@ public record RunProfile(
     public static RunProfile ofLists(SeededRandom random, int operations) {
         RunProfile drawn = of(random, operations);
         Shape shape = new Shape(
-                random.between(4, 6), 3, random.between(3, 10), random.between(5, 10), random.between(1, 2), 2, 1);
+                random.between(4, 6), 3, random.between(3, 10), random.between(5, 15), random.between(1, 2), 2, 1);
         Network network = new Network(random.below(2) * 0.01, random.below(3) * 0.01, 0.02, random.between(1, 3));
         Faults faults = new Faults(random.between(100, 400), random.below(3) * 400, 0, random.oneIn(4));
         Load load = new Load(operations, 4, random.between(10, 40), drawn.load.expiry, drawn.load.clientIdQuarters);
-        return new RunProfile(Kind.LISTS, shape, network, faults, load, drawn.settings);
+        return new RunProfile(Kind.LISTS, shape, network, faults, load, settings(Kind.LISTS, random));
     }
 
     /**
@@ -145,7 +145,8 @@ public record RunProfile(
                 new ConsensusSettings.Times(random.between(15, 40), 200, 6, 300, 2_500, 50, maintenance, retention);
         int ids = random.oneIn(3) ? random.between(1, 3) : random.between(4, 16);
         int cachedKeys = random.between(1, 6);
-        int page = random.between(2, 6);
+        // A cached folder has at most as many keys as a page.
+        int page = random.between(2, kind == Kind.LISTS ? 20 : 6);
         // Some runs have room for a few packed rows. The others drop evicted rows at once.
         long packed = page % 2 == 0 ? 1_200 : 0;
         return new ConsensusSettings(

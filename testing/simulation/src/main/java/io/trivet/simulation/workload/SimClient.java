@@ -4,6 +4,7 @@ import io.trivet.core.data.Author;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.data.OperationId;
+import io.trivet.core.data.Precondition;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.RowStamp;
 import io.trivet.core.routing.GatewayRequest;
@@ -31,6 +32,14 @@ final class SimClient {
         this.cluster = cluster;
         this.random = random;
         this.remaining = operations;
+    }
+
+    static void delete(TestedCluster cluster, SeededRandom random, Bytes key) {
+        SimClient client = new SimClient(cluster, random, 0);
+        cluster.clientStarted();
+        RandomOperations.Choice choice =
+                new RandomOperations.Choice(key, new Operation.Action.Delete(), Precondition.NONE);
+        client.submit(client.new PendingOperation(choice), Optional.empty());
     }
 
     void start() {

@@ -229,9 +229,9 @@ public abstract class TestedCluster {
         return time.now() * 1_000 + Math.min(999, time.executedNow());
     }
 
-    /** The keys take turns among a group, an ordinary folder and the top level. */
+    /** The first keys take turns among a group, an ordinary folder and the top level. Further keys form pairs. */
     public Bytes key(int number) {
-        return Bytes.utf8(FOLDERS.get(number % FOLDERS.size()) + number);
+        return Bytes.utf8((number < FOLDERS.size() ? FOLDERS.get(number) : "k/p" + (number - 1) / 2 + "/") + number);
     }
 
     public long nextValue() {
