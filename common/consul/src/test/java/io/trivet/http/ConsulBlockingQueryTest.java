@@ -39,8 +39,8 @@ final class ConsulBlockingQueryTest extends ConsulFixture {
     void theIndexRisesWithEachChangeAndOnlyThen() {
         for (String target : List.of("kv/p/?recurse", "kv/p/k?raw")) {
             long last = index(get(target));
-            for (int i = 0; i < 4; i++) {
-                (i % 2 == 0 ? put("kv/p/k", "v") : delete("kv/p/k")).hasBody("true");
+            for (int i = 0; i < 12; i++) {
+                (i % 6 < 5 ? put("kv/p/k", "v") : delete("kv/p/k")).hasBody("true");
                 long next = index(get(target + "&wait=1ms&index=" + last));
                 assertTrue(next > last, target + " in step " + i);
                 last = index(get(target + "&wait=0.001s&index=" + next));

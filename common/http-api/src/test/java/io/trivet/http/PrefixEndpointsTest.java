@@ -51,6 +51,15 @@ class PrefixEndpointsTest {
         assertEquals(1, SERVER.get("/v1/count").json().getInteger("count"));
     }
 
+    @Test
+    void aDeletionThatIsSlowInItsLastPageHasNext() {
+        SERVER.workers.gate = operation -> SERVER.vertx.timer(2_600);
+        JsonObject first =
+                SERVER.delete("/v1/kv?prefix=a/100&timeout=5s").is(200).json();
+
+        assertEquals(Set.of("deleted", "next"), first.fieldNames());
+    }
+
     /** The workers never answer, so each deletion removes only the keys that it starts with. */
     @Test
     void parallelDeletionsShareOneLimit() {

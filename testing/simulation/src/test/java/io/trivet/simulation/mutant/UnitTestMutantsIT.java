@@ -36,6 +36,18 @@ final class UnitTestMutantsIT {
                     "http.SnapshotWaitTest#a304NeedsAReadAfterTheRequest",
                     in("QueryWatch").replace("startedReads > earlierReads", "true")),
             new TestedMutant(
+                    "answer-from-fresh-read: a wait that times out takes an earlier read",
+                    "http.SnapshotWaitTest#a304NeedsAReadAfterTheRequest",
+                    in("QueryWatch").insertAfter("kept.filter(result ->", " isTimedOut ||")),
+            new TestedMutant(
+                    "pages-skip-no-key: a deletion that stops in its last page has no next",
+                    "http.PrefixEndpointsTest#aDeletionThatIsSlowInItsLastPageHasNext",
+                    in("PrefixEndpoints").replace("hasMore() ?", "hasMorePages ?")),
+            new TestedMutant(
+                    "catch-up-after-gap: a slow watcher skips the changes that it could not take",
+                    "core.watch.WatchSessionTest#anUnwritableWatcherFallsBehindOnlyUntilItIsReady",
+                    in("WatchSession").replace("markBehind(partition, known)", "markBehind(partition, changes.to())")),
+            new TestedMutant(
                     "check-permission-around-wait: a revoked user gets its answer",
                     "http.SnapshotWaitTest#eachRequestNeedsThePermissionBeforeAndAfterItsWait",
                     in("HttpExchange").replace("isLongPoll ? unlessRevoked(response) : response", "response")),
@@ -108,6 +120,10 @@ final class UnitTestMutantsIT {
                     "prefix-index-hashes-keys: the index of a prefix is only a time",
                     "http.ConsulBlockingQueryTest#theIndexRisesWithEachChangeAndOnlyThen",
                     in("ConsulQuery").remove("+ Math.floorMod(hash, HASHES)")),
+            new TestedMutant(
+                    "prefix-index-hashes-keys: the index of a prefix ignores an overwrite",
+                    "http.ConsulBlockingQueryTest#theIndexRisesWithEachChangeAndOnlyThen",
+                    in("ConsulQuery").replace("hash + entry.modifyIndex()", "hash + entry.createIndex()")),
             new TestedMutant(
                     "prefix-index-never-falls: a delete lowers the index of a prefix",
                     "http.ConsulBlockingQueryTest#theIndexRisesWithEachChangeAndOnlyThen",

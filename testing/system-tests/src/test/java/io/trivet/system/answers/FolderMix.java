@@ -50,6 +50,7 @@ final class FolderMix {
         addLargeGroups();
         addSmallFolders();
         addTree();
+        addTombstones();
         folders.put(root, folders.values().stream().flatMap(List::stream).toList());
         addReaders(progress);
     }
@@ -94,6 +95,21 @@ final class FolderMix {
             threads.addWriter(10, () -> writer.write(writer.putOrDelete(pick(keys))));
             threads.addReader(0, () -> reader.walk(ListQuery.of(root + "tree/").withFolders(), 30, 2));
         });
+    }
+
+    /** The query for a short page gives up after 233 tombstones, and another query must then find the last key. */
+    private void addTombstones() {
+        List<String> keys = addFolder(root + "@holes/", "%03d", 260);
+        keys.stream()
+                .map(key -> KeyWriter.put(key, ""))
+                .gather(Gatherers.windowFixed(100))
+                .forEach(writer::write);
+        keys.stream()
+                .limit(259)
+                .map(KeyWriter::delete)
+                .gather(Gatherers.windowFixed(100))
+                .forEach(writer::write);
+        addRead(1, () -> reader.walk(ListQuery.of(root + "@holes/"), 7, 1));
     }
 
     private static Stream<String> someOf(List<String> keys) {

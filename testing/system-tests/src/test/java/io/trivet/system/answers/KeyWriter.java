@@ -43,8 +43,12 @@ record KeyWriter(AnswerClient client, KeyStates states) {
         return put(key, pick(List.of("a", "b", "\"", "é", "€")).repeat(pick(SIZES)));
     }
 
+    static JsonObject delete(String key) {
+        return JsonObject.of("op", "delete", "key", key);
+    }
+
     JsonObject putOrDelete(String key) {
-        return states.isLasting(key) && !oneIn(4) ? JsonObject.of("op", "delete", "key", key) : put(key);
+        return states.isLasting(key) && !oneIn(4) ? delete(key) : put(key);
     }
 
     /** Only a touch lets a key expire soon. If the key is then absent, the touch must have been applied. */
@@ -118,7 +122,7 @@ record KeyWriter(AnswerClient client, KeyStates states) {
         write(Stream.of("a", "b", "c", "d").map(name -> put(folder + name)).toList());
         for (String names : List.of("cd", "ab")) {
             List<JsonObject> deletions = Stream.of(names.split(""))
-                    .map(name -> JsonObject.of("op", "delete", "key", folder + name))
+                    .map(name -> delete(folder + name))
                     .toList();
             deleteFrom(folder, deletions);
         }

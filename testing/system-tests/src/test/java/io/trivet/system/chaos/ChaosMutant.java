@@ -27,11 +27,11 @@ public record ChaosMutant(String name, String text, SourcePatch patch, boolean i
             fromSimulation("half-transaction", "ask-anchor-before-dropping: a gateway drops the intents of its commit"),
             dense("disputed-key", "read-doubtful-keys: a lane without leaders leaves out its disputed keys"),
             dense("missed-change", "scan-for-missed-changes: a new leader reports only rows of later ballots"),
-            // These two need rare timing on real nodes, so a run of minutes may miss them. Their scenarios do not.
-            dense(
-                    "half-lane",
-                    "folder-needs-whole-lane: a list with a delimiter repeats only some partitions of a lane"),
-            dense("full-response", "full-response-keeps-ballot: a full response claims the newest ballot"));
+            new ChaosMutant(
+                    "many-tombstones",
+                    "a list ends early behind many deleted keys",
+                    SourcePatch.in("ListQuery").insertAfter("rows = BY_INDEX", ".replace(\"r.surplus or\", \"\")"),
+                    true));
 
     private static ChaosMutant fromSimulation(String name, String mutant) {
         return new ChaosMutant(name, mutant, Mutants.named(mutant).patch(), false);
