@@ -110,7 +110,7 @@ spec:
   template:
     metadata:
       annotations:
-        trivet.io/spec-hash: "ada6d76e-f3fb-3e5d-8a5b-44132c37ffc9"
+        trivet.io/spec-hash: "01347905-a2c0-3835-8ab3-ef1f8ff50af1"
         trivet.io/zone: "default"
       labels:
         app.kubernetes.io/component: "worker"
