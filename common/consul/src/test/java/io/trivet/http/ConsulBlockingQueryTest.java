@@ -40,7 +40,7 @@ final class ConsulBlockingQueryTest extends ConsulFixture {
         for (String target : List.of("kv/p/?recurse", "kv/p/k?raw")) {
             long last = index(get(target));
             for (int i = 0; i < 12; i++) {
-                (i % 6 < 5 ? put("kv/p/k", "v") : delete("kv/p/k")).hasBody("true");
+                (i % 6 < 5 ? put("kv/p/k", "v" + i) : delete("kv/p/k")).hasBody("true");
                 long next = index(get(target + "&wait=1ms&index=" + last));
                 assertTrue(next > last, target + " in step " + i);
                 last = index(get(target + "&wait=0.001s&index=" + next));

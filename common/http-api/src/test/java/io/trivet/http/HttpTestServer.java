@@ -220,6 +220,7 @@ final class HttpTestServer implements AutoCloseable {
         workers.states.clear();
         workers.behavior = InMemoryWorkers.Behavior.HEALTHY;
         workers.silentAbout = Optional.empty();
+        workers.gate = operation -> Future.succeededFuture();
         workers.clockAhead.set(0);
         gatewayAheadMillis = 0;
         backend.answered.clear();

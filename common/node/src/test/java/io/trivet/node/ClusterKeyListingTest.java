@@ -12,8 +12,11 @@ import io.trivet.core.consensus.protocol.OperationResponse;
 import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.data.Ballot;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.KeySpan;
+import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.RowStamp;
 import io.trivet.core.listing.ClusterKeyListing;
 import io.trivet.core.listing.KeyListing;
 import io.trivet.core.listing.KeyListing.Query;
@@ -179,8 +182,10 @@ final class ClusterKeyListingTest {
         assertTrue(lanes.held);
     }
 
-    /** These lanes have two entries, which change all the time. */
+    /** These lanes have two keys, which change all the time. */
     private static final class BusyLanes implements ListingTransport {
+        private static final KeyMetadata PRESENT = new KeyMetadata(RowStamp.NONE, 1, KeyState.NEVER, 0, "", 0, 1);
+
         private boolean held;
 
         @Override
@@ -192,7 +197,7 @@ final class ClusterKeyListingTest {
         public Future<LanePage> list(int worker, LaneQuery query, long timeoutMillis) {
             List<ListedKey> items = Stream.of(Bytes.utf8("a/"), Bytes.utf8("b/"))
                     .filter(query.span()::contains)
-                    .map(ListedKey::folder)
+                    .map(key -> new ListedKey(key, PRESENT, Optional.empty(), Bytes.EMPTY, 0))
                     .toList();
             List<Ballot> ballots = Collections.nCopies(query.partitions().size(), StubLane.BALLOT);
             return Future.succeededFuture(StubLane.answer(query, ballots, items));

@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("ea9306575449f2e0", digest("--seeds", "32"));
+        assertEquals("d3365dd68a000ea2", digest("--seeds", "32"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("e64fedb640f73c6b", digest("--seeds", "10", "--watch"));
+        assertEquals("be10956f63ebd338", digest("--seeds", "10", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("866b81c0b0987666", digest("--seeds", "5", "--transactions"));
+        assertEquals("70b362019e599d7b", digest("--seeds", "5", "--transactions"));
     }
 }

@@ -49,7 +49,6 @@ class ChaosIT {
     @Test
     void densePhaseGetsOnlyRightAnswers() throws Throwable {
         assumeTrue(mutant.map(ChaosMutant::isDense).orElse(true), "The mutant is for the random faults.");
-        assumeFalse(clocks || Boolean.getBoolean("compose"), "These options are for the random faults.");
         List<String> program = program(mutant.map(ChaosMutant::patch).stream().toList());
         runOrCatchMutant(() -> {
             try (DenseRun dense = new DenseRun(program, LOGS.resolve("dense"))) {

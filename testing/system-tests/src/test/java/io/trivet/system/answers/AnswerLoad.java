@@ -112,24 +112,25 @@ public final class AnswerLoad implements AutoCloseable {
 
     private void addWaiters() {
         FolderWaiter waiter =
-                new FolderWaiter(client, ListQuery.of(root + "flat/").withValues());
-        FolderWaiter consul = new FolderWaiter(client, ListQuery.of(root + "pairs/"));
+                new FolderWaiter(client, ListTarget.of(root + "flat/").withValues());
+        FolderWaiter consul = new FolderWaiter(client, ListTarget.of(root + "pairs/"));
         mirrors.put(waiter.mirror, waiterLimit);
         mirrors.put(consul.mirror, waiterLimit);
         threads.add(50, () -> waiter.awaitSnapshot("30s"));
         threads.add(50, consul::awaitConsul);
-        for (ListQuery quiet : List.of(ListQuery.of(root + "tree/1").withFolders(), ListQuery.of(root + "@large0/1"))) {
+        for (ListTarget quiet :
+                List.of(ListTarget.of(root + "tree/1").withFolders(), ListTarget.of(root + "@large0/1"))) {
             FolderWaiter impatient = new FolderWaiter(client, quiet);
             threads.addReader(200, () -> impatient.awaitSnapshot("300ms"));
         }
     }
 
     private void addWatchers() {
-        addWatcher(ListQuery.of(root), 0, watcher -> watcher.follow(8_000));
-        addWatcher(ListQuery.of(root + "@large1/").withValues(), 0, watcher -> watcher.follow(3_000));
-        addWatcher(ListQuery.of(root + "flat/").withValues(), 0, watcher -> watcher.follow(3_000));
+        addWatcher(ListTarget.of(root), 0, watcher -> watcher.follow(8_000));
+        addWatcher(ListTarget.of(root + "@large1/").withValues(), 0, watcher -> watcher.follow(3_000));
+        addWatcher(ListTarget.of(root + "flat/").withValues(), 0, watcher -> watcher.follow(3_000));
         // A new watch must not miss the changes right after its start. During a check, its list would hide such a loss.
-        addWatcher(ListQuery.of(root + "tree/"), 0, watcher -> {
+        addWatcher(ListTarget.of(root + "tree/"), 0, watcher -> {
             if (!threads.areWritersStopped()) {
                 watcher.forgetId();
             }
@@ -145,10 +146,10 @@ public final class AnswerLoad implements AutoCloseable {
                         .distinct()
                         .mapToObj(i -> KeyWriter.put(bulky + i, value))
                         .toList()));
-        addWatcher(ListQuery.of(bulky).withValues(), 500, watcher -> watcher.follow(60_000));
+        addWatcher(ListTarget.of(bulky).withValues(), 500, watcher -> watcher.follow(60_000));
     }
 
-    private void addWatcher(ListQuery query, long millisPerEvent, Consumer<StreamWatcher> step) {
+    private void addWatcher(ListTarget query, long millisPerEvent, Consumer<StreamWatcher> step) {
         StreamWatcher watcher = new StreamWatcher(
                 client,
                 query,

@@ -31,11 +31,11 @@ import java.util.Set;
 /** Sends the reads that neither wait nor stream, and passes their answers to the checker. */
 record AnswerReader(AnswerClient client, AnswerCheck check) {
     /** Returns the entries, or empty if the walk has not reached the last page. */
-    Optional<List<ShownEntry>> walk(ListQuery first, int limit, int maxPages) {
+    Optional<List<ShownEntry>> walk(ListTarget first, int limit, int maxPages) {
         List<ShownEntry> entries = new ArrayList<>();
-        List<ListQuery> queries = new ArrayList<>(List.of(first));
+        List<ListTarget> queries = new ArrayList<>(List.of(first));
         for (int i = 0; i < Math.min(maxPages, queries.size()); i++) {
-            ListQuery query = queries.get(i);
+            ListTarget query = queries.get(i);
             Request get = Request.get("/v1/kv" + query.parameters() + "&limit=" + limit);
             Optional<ShownPage> found = client.ask(query.kind(), get, (request, answer) -> {
                 ShownPage page = query.read(answer, limit);
@@ -54,7 +54,7 @@ record AnswerReader(AnswerClient client, AnswerCheck check) {
         return Optional.empty();
     }
 
-    void snapshot(ListQuery query) {
+    void snapshot(ListTarget query) {
         Request get = Request.get("/v1/kv" + query.parameters() + "&consistency=snapshot");
         client.ask("snapshot", get, (request, answer) -> addSnapshot(request, query.read(answer, Integer.MAX_VALUE)));
     }
@@ -64,7 +64,7 @@ record AnswerReader(AnswerClient client, AnswerCheck check) {
         return page;
     }
 
-    void count(ListQuery query) {
+    void count(ListTarget query) {
         client.ask("count", Request.get("/v1/count" + query.parameters()), (request, answer) -> {
             JsonObject json = AnswerFields.body(answer, "count", "bytes", "next");
             // A slow count stops early. Its token is one byte, and then the last key that it has counted.

@@ -93,7 +93,7 @@ final class FolderMix {
                 tree.stream().limit(50).map(key -> KeyWriter.put(key + "z")).toList());
         tree.stream().gather(Gatherers.windowFixed(15)).forEach(keys -> {
             threads.addWriter(10, () -> writer.write(writer.putOrDelete(pick(keys))));
-            threads.addReader(0, () -> reader.walk(ListQuery.of(root + "tree/").withFolders(), 30, 2));
+            threads.addReader(0, () -> reader.walk(ListTarget.of(root + "tree/").withFolders(), 30, 2));
         });
     }
 
@@ -109,7 +109,7 @@ final class FolderMix {
                 .map(KeyWriter::delete)
                 .gather(Gatherers.windowFixed(100))
                 .forEach(writer::write);
-        addRead(1, () -> reader.walk(ListQuery.of(root + "@holes/"), 7, 1));
+        addRead(1, () -> reader.walk(ListTarget.of(root + "@holes/"), 7, 1));
     }
 
     private static Stream<String> someOf(List<String> keys) {
@@ -131,8 +131,8 @@ final class FolderMix {
         addRead(1, () -> reader.locks(locks));
         addRead(6, () -> reader.walk(anyRange(anyQuery(anyPrefix())).withRandomForm(), pick(List.of(7, 20, 200)), 5));
         addRead(2, () -> reader.snapshot(anyRange(anyQuery(anyPrefix())).withRandomForm()));
-        addRead(1, () -> reader.count(anyRange(ListQuery.of(anyPrefix()))));
-        ListQuery kept = ListQuery.of(root + HISTORIES);
+        addRead(1, () -> reader.count(anyRange(ListTarget.of(anyPrefix()))));
+        ListTarget kept = ListTarget.of(root + HISTORIES);
         addRead(1, () -> reader.walk(kept.with("deleted", true, kept.selection().andDeleted()), 5, 2));
         addRead(1, () -> reader.consulKeys(anyPrefix(), oneIn(2)));
         addRead(1, () -> reader.consulRecurse(anyPrefix()));
@@ -156,11 +156,11 @@ final class FolderMix {
                 .toList());
     }
 
-    private static ListQuery anyQuery(String prefix) {
-        return oneIn(2) ? ListQuery.of(prefix) : ListQuery.of(prefix).withValues();
+    private static ListTarget anyQuery(String prefix) {
+        return oneIn(2) ? ListTarget.of(prefix) : ListTarget.of(prefix).withValues();
     }
 
-    private ListQuery anyRange(ListQuery query) {
+    private ListTarget anyRange(ListTarget query) {
         return query.withRandomRange(folders.get(query.selection().prefix()));
     }
 

@@ -23,12 +23,12 @@ final class FolderWaiter {
 
     final WatchMirror mirror;
     private final AnswerClient client;
-    private final ListQuery query;
+    private final ListTarget query;
     private Optional<ShownPage> known = Optional.empty();
     private String etag = "\"none\"";
     private long index;
 
-    FolderWaiter(AnswerClient client, ListQuery query) {
+    FolderWaiter(AnswerClient client, ListTarget query) {
         this.client = client;
         this.query = query;
         mirror = new WatchMirror(client.check, query.selection());

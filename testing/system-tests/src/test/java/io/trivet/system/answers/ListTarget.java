@@ -22,32 +22,32 @@ import java.util.stream.Stream;
  *
  * @param kind names the parameter that was added last
  */
-record ListQuery(String kind, String parameters, Selection selection, Set<String> fields) {
-    static ListQuery of(String prefix) {
-        return new ListQuery("list", "?prefix=" + prefix, Selection.of(prefix), AnswerFields.METADATA);
+record ListTarget(String kind, String parameters, Selection selection, Set<String> fields) {
+    static ListTarget of(String prefix) {
+        return new ListTarget("list", "?prefix=" + prefix, Selection.of(prefix), AnswerFields.METADATA);
     }
 
-    ListQuery withValues() {
-        return new ListQuery("values", parameters + "&values=true", selection, AnswerFields.WITH_VALUE);
+    ListTarget withValues() {
+        return new ListTarget("values", parameters + "&values=true", selection, AnswerFields.WITH_VALUE);
     }
 
-    ListQuery withFolders() {
+    ListTarget withFolders() {
         return with("delimiter", "/", selection.withDelimiter("/"));
     }
 
-    ListQuery with(String name, Object value, Selection selected) {
-        return new ListQuery(name, parameters + "&" + name + "=" + value, selected, fields);
+    ListTarget with(String name, Object value, Selection selected) {
+        return new ListTarget(name, parameters + "&" + name + "=" + value, selected, fields);
     }
 
     /** Adds a start, an end, both or neither. */
-    ListQuery withRandomRange(List<String> keys) {
+    ListTarget withRandomRange(List<String> keys) {
         List<String> bounds = Stream.of(pick(keys), pick(keys)).sorted().toList();
-        ListQuery query = oneIn(3) ? with("start", bounds.getFirst(), selection.from(bounds.getFirst())) : this;
+        ListTarget query = oneIn(3) ? with("start", bounds.getFirst(), selection.from(bounds.getFirst())) : this;
         return oneIn(3) ? query.with("end", bounds.getLast(), query.selection.below(bounds.getLast())) : query;
     }
 
-    ListQuery withRandomForm() {
-        ListQuery query = oneIn(3) ? with("reverse", true, selection.reversed()) : this;
+    ListTarget withRandomForm() {
+        ListTarget query = oneIn(3) ? with("reverse", true, selection.reversed()) : this;
         return oneIn(3) ? query.withFolders() : query;
     }
 

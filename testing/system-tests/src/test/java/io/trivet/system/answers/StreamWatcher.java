@@ -28,12 +28,12 @@ final class StreamWatcher {
 
     final WatchMirror mirror;
     private final AnswerClient client;
-    private final ListQuery query;
+    private final ListTarget query;
     private final Runnable afterEachEvent;
     private String lastId = "";
     private boolean needsList = true;
 
-    StreamWatcher(AnswerClient client, ListQuery query, Runnable afterEachEvent) {
+    StreamWatcher(AnswerClient client, ListTarget query, Runnable afterEachEvent) {
         this.client = client;
         this.query = query;
         this.afterEachEvent = afterEachEvent;
