@@ -49,7 +49,7 @@ final class ListMutants {
                     in("StoredKeys").remove("dirty.addAll(leaders.dirtyKeys(span));")),
             Mutant.of(
                     "show-no-expired-value: a list shows expired keys",
-                    in("LaneScan").replace("item.expiresAt() <= wallClockMillis", "false")),
+                    in("LaneScan").remove("|| hasExpired(listed)")),
             Mutant.of(
                     "follow-the-stored-time: a leader judges expiry only by its own clock",
                     Scenario.READ_UNDER_SLOWER_CLOCK,
@@ -68,7 +68,7 @@ final class ListMutants {
             Mutant.of(
                     "follow-the-stored-time: a list judges expiry by the clock of its node",
                     Scenario.LIST_UNDER_SLOWER_CLOCK,
-                    in("LaneScan").replace("? leaders.latestWallClockMillis()", "? leaders.ownWallClockMillis()")),
+                    in("LaneScan").replace("of(leaders.latestWallClockMillis())", "of(leaders.ownWallClockMillis())")),
             Mutant.of(
                     "stored-time-needs-comparison: a list leaves out a value that an orphan renews",
                     Scenario.RENEWAL_IN_ORPHAN,
