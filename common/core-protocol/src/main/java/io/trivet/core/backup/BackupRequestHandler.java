@@ -5,6 +5,7 @@ import io.trivet.core.backup.BackupRequest.Step;
 import io.trivet.core.backup.BackupResponse.Status;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.protocol.KeyInDoubtException;
+import io.trivet.core.consensus.protocol.ReplicaClient;
 import io.trivet.core.consensus.replica.LaneReplicas;
 import io.trivet.core.history.HistoryRules;
 import io.trivet.core.limit.Limit;
@@ -68,9 +69,7 @@ public final class BackupRequestHandler {
 
     private Future<BackupResponse> handle(BackupRequest request, Leader leader) {
         if (request.step() instanceof Step.RaiseFencingFloor raise) {
-            return leader.cache()
-                    .updateMetadata(metadata -> metadata.withFencingFloorAtLeast(raise.floor()))
-                    .map(BackupResponse.of(Status.DONE));
+            return raiseFloor(raise.floor(), leader).map(BackupResponse.of(Status.DONE));
         }
         if (request.step() instanceof Step.InstallHistoryRules install) {
             return install(install.rules(), leader).map(BackupResponse.of(Status.DONE));
@@ -91,6 +90,14 @@ public final class BackupRequestHandler {
                 .orElseGet(() -> respond(Status.START_AGAIN));
     }
 
+    /** A restore must work while a worker is down, so it cannot wait for that one (rule floor-stops-former-leaders). */
+    private static Future<Void> raiseFloor(long floor, Leader leader) {
+        ReplicaClient replicas = leader.leadership().env().client();
+        return leader.cache()
+                .updateMetadata(metadata -> metadata.withFencingFloorAtLeast(floor))
+                .compose(chosen -> leader.leadership().awaitPromises(worker -> !replicas.isUnreachable(worker)));
+    }
+
     /**
      * Running writes may have begun under the previous rules (rule install-history-rule-everywhere). A former leader
      * knows nothing of a new rule, and can store a write on any replica that lacks our promise. A later leader might
@@ -101,7 +108,7 @@ public final class BackupRequestHandler {
                 .updateMetadata(rules::installIn)
                 .compose(chosen -> leader.cache().awaitRunningTasks())
                 .compose(finished ->
-                        rules.hasNewRule() ? leader.leadership().awaitAllPromises() : Future.succeededFuture());
+                        rules.hasNewRule() ? leader.leadership().awaitPromises(any -> true) : Future.succeededFuture());
     }
 
     private Status start(BackupRequest request, Leader leader) {

@@ -53,6 +53,10 @@ final class BackupMutants {
                     in("WriteBatchApplier")
                             .replace("Math.max(state.fencingNumber(), fencingFloor)", "state.fencingNumber()")),
             Mutant.of(
+                    "floor-stops-former-leaders: a quorum is enough for the fencing floor",
+                    Scenario.FLOOR_BESIDE_FORMER_LEADER,
+                    in("BackupRequestHandler").replace("!replicas.isUnreachable(worker)", "false")),
+            Mutant.of(
                     "quorum-promises-first: the fencing floor is raised during a ballot renewal",
                     in("Leadership").remove("&& runningWork.hasTasks()")),
             Mutant.of(

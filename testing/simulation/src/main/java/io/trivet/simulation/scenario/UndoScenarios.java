@@ -80,6 +80,18 @@ final class UndoScenarios {
                 : Optional.of("the rule is not installed, although all replicas are back");
     }
 
+    /** The fencing floor has the same danger: A could still store a write with a low number. */
+    Optional<String> floorBesideFormerLeader() {
+        cluster.drop(ScriptedCluster.isolate(A));
+        cluster.lead(B);
+        BackupRequest.Step raise = new BackupRequest.Step.RaiseFencingFloor(1_000);
+        if (isDone(send(B, raise))) {
+            return Optional.of("the floor is raised, although a former leader can write below it");
+        }
+        cluster.worker(A).markAsDown();
+        return isDone(send(B, raise)) ? cluster.violation() : Optional.of("a restore waits for a worker that is down");
+    }
+
     /** The message of an earlier change arrives last (rule accept-only-newer-history-rules). */
     Optional<String> lateRules() {
         install(A, 2, RULE);
@@ -147,7 +159,10 @@ final class UndoScenarios {
     }
 
     private Future<BackupResponse> install(int leader, long version, HistoryRule... rules) {
-        BackupRequest.Step step = new BackupRequest.Step.InstallHistoryRules(new HistoryRules(version, List.of(rules)));
+        return send(leader, new BackupRequest.Step.InstallHistoryRules(new HistoryRules(version, List.of(rules))));
+    }
+
+    private Future<BackupResponse> send(int leader, BackupRequest.Step step) {
         ScriptedWorker worker = cluster.worker(leader);
         Future<BackupResponse> response = new BackupRequestHandler(
                         worker.leader().leadership().env().scheduler(),

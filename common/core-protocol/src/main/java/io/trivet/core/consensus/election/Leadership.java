@@ -12,6 +12,7 @@ import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.topology.PartitionConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.function.IntPredicate;
 
 /**
  * One node's right to lead a partition, from its election to its end. It knows ballots and phases, but no rows.
@@ -85,9 +86,9 @@ public final class Leadership {
         listener.onElected();
     }
 
-    /** Succeeds once no former leader can store a row on any replica. */
-    public Future<Void> awaitAllPromises() {
-        return proposer.awaitPromises(proposer.replicas());
+    /** Succeeds once no former leader can store a row on any of these replicas. */
+    public Future<Void> awaitPromises(IntPredicate replicas) {
+        return proposer.awaitPromises(proposer.replicas().filter(replicas));
     }
 
     /** Succeeds once all running writes have ended, and a higher ballot has won. */
