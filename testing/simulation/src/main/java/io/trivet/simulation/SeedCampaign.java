@@ -64,8 +64,7 @@ final class SeedCampaign {
     private boolean hasJudgedEachKind() {
         List<String> kinds = new ArrayList<>(options.runOptions().sites() ? List.of() : SimList.KINDS);
         kinds.addAll(options.runOptions().watched() ? List.of("event") : List.of());
-        kinds.addAll(
-                options.backups && !options.runOptions().transactions() ? List.of("moment of a backup") : List.of());
+        kinds.addAll(options.runOptions().backedUp() ? List.of("backup") : List.of());
         List<String> missing = total.runs < MIN_RUNS_FOR_EACH_KIND ? List.of() : total.answers.missing(kinds);
         missing.forEach(
                 kind -> out.println("No answer of the kind '" + kind + "' was judged during a change of leader."));

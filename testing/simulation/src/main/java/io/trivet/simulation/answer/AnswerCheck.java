@@ -43,6 +43,11 @@ public final class AnswerCheck {
         timeline(key).add(state);
     }
 
+    /** Only a backup may show the state that a transaction has not applied yet. BackupCut checks that it commits. */
+    public void addIntent(String key, TrueState state) {
+        timeline(key).addIntent(state);
+    }
+
     /** A client has learned at this time that the key has reached this fencing number. */
     public void confirm(String key, long number, long time) {
         timeline(key).onSeen(KeyTimeline.rankOf(number), time);

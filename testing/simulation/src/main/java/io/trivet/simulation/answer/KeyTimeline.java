@@ -1,6 +1,7 @@
 package io.trivet.simulation.answer;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -13,6 +14,8 @@ final class KeyTimeline {
     record Step(long rank, TrueState state) {}
 
     private final NavigableMap<Long, List<TrueState>> byNumber = new TreeMap<>();
+
+    private final List<Step> intents = new ArrayList<>();
 
     /** The highest rank that any client had seen at each time. */
     private final NavigableMap<Long, Long> seenRanks = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
@@ -42,9 +45,19 @@ final class KeyTimeline {
         return unexpired(since(seenRanks.lowerEntry(from).getValue(), until), from);
     }
 
-    /** Also returns a value that has expired, unless a later write had replaced it. */
+    void addIntent(TrueState state) {
+        intents.add(new Step(rankOf(state.number()), state));
+    }
+
+    /** Also returns the intents, and a value that has expired, unless a later write had replaced them. */
     List<Step> stored(long from, long until) {
-        return since(rankOf(seenRanks.lowerEntry(from).getValue() / 2), until);
+        long rank = rankOf(seenRanks.lowerEntry(from).getValue() / 2);
+        List<Step> steps = since(rank, until);
+        intents.stream()
+                .filter(step -> step.rank >= rank && step.state.earliest() <= until)
+                .forEach(steps::add);
+        steps.sort(Comparator.comparingLong(Step::rank));
+        return steps;
     }
 
     List<Step> newest(long now) {

@@ -66,7 +66,12 @@ final class PageRules {
                     : timeline.getValue().possible(from, until);
             List<Step> fits = new ArrayList<>(possible);
             fits.removeIf(step -> !fits(key, step.state()));
-            if (fits.isEmpty()) {
+            if (possible.isEmpty()
+                    && shown.containsKey(nameOf(key))
+                    && !nameOf(key).equals(key)) {
+                // The key waits for a transaction, but another key may have shown its folder meanwhile.
+                continue;
+            } else if (fits.isEmpty()) {
                 return Optional.of(key + " is " + (shown.containsKey(nameOf(key)) ? "wrong" : "missing")
                         + ", because it could only be " + possible);
             } else if (fits.stream().map(Step::state).anyMatch(selection::shows)) {

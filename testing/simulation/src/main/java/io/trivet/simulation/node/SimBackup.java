@@ -77,9 +77,9 @@ final class SimBackup implements BackupSink {
         cluster.trace().add(() -> gateway + " has backed up at " + micros / 1_000 + ": " + saved.values());
         List<ListedKey> items = List.copyOf(saved.values());
         Selection all = Selection.of(prefix.text()).andExpired();
-        // A transaction can take effect before the moment and be applied much later, so only a search finds its cut.
+        // A transaction can take effect before the moment and commit after it, so only a search finds its cut.
         cluster.answers()
-                .addPage(new AnswerCheck.Request("backup", invoked, Long.MAX_VALUE, gateway), pageOf(all, items));
+                .addPage(new AnswerCheck.Request("backup", invoked, cluster.nowMicros(), gateway), pageOf(all, items));
         if (cluster.transactions().isEmpty()) {
             String bursts = TestedCluster.BURST_PREFIX.text();
             List<ListedKey> plain = items.stream()

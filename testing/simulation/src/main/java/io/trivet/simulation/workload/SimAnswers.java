@@ -1,6 +1,7 @@
 package io.trivet.simulation.workload;
 
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Intent;
 import io.trivet.core.data.KeyMetadata;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
@@ -49,6 +50,10 @@ public final class SimAnswers {
     static void addChosen(AnswerCheck check, Bytes key, Row row, long now) {
         if (!SitePlan.isInternal(key)) {
             check.addState(nameOf(key), stateOf(row, now));
+            row.state()
+                    .intent()
+                    .flatMap(Intent::next)
+                    .ifPresent(next -> check.addIntent(nameOf(key), stateOf(new Row(row.stamp(), next), now)));
         }
     }
 
