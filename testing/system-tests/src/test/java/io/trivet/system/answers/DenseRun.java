@@ -57,8 +57,9 @@ public final class DenseRun implements AutoCloseable {
     public void run(Duration time) throws IOException {
         // Two workers have four lanes and two have one, so that one run covers both. Fewer partitions move sooner.
         JsonObject lanes = JsonObject.of("STORAGE_THREADS", Integer.getInteger("threads", 4));
-        LocalCliDriver.addSettings(
-                cluster.data(), JsonObject.of("w1", lanes, "w3", lanes, "PARTITIONS", 32, "WATCH_BACKLOG", "64KiB"));
+        JsonObject settings = JsonObject.of("w1", lanes, "w3", lanes, "PARTITIONS", 32, "WATCH_BACKLOG", "64KiB");
+        // A restart is slow on a busy machine, and must not also move all replicas of its worker.
+        LocalCliDriver.addSettings(cluster.data(), settings.put("REPLACE_AFTER", "10m"));
         try {
             cluster.start(TlsMode.OFF, "--consul");
             progress.log("The cluster is ready in %s.", cluster.location());
