@@ -33,6 +33,7 @@ final class ChaosLoad {
     private static final int HOT_KEYS = 4;
     private static final int RETURN_HOME_ONE_IN = 50;
 
+    private static final long SLOW_PAUSE_MILLIS = 2_000;
     private static final double PINNED_SHARE = 0.4;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -48,6 +49,7 @@ final class ChaosLoad {
     private final List<String> keys;
     private final LoadPace pace;
     private final RepeatingClients clients;
+    private volatile boolean isSlow;
 
     ChaosLoad(
             ClientEventLoop loop,
@@ -97,6 +99,10 @@ final class ChaosLoad {
     /** Fails if any client has received an invalid response. */
     void check() {
         clients.check();
+    }
+
+    void slowDown() {
+        isSlow = true;
     }
 
     void stop() {
@@ -161,9 +167,9 @@ final class ChaosLoad {
         }
 
         Future<?> step() {
-            return sendRandomOperation().map(completion -> {
+            return sendRandomOperation().compose(completion -> {
                 switchTo(completion.through());
-                return completion;
+                return isSlow ? loop.vertx().timer(SLOW_PAUSE_MILLIS) : Future.succeededFuture();
             });
         }
 

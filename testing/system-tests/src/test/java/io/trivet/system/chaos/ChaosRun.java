@@ -47,12 +47,12 @@ public final class ChaosRun implements AutoCloseable {
                     "The cluster is ready. Network faults: %s. Clock jumps: %s.",
                     target.network().isPresent() ? "on" : "off", target.clocks().isPresent() ? "on" : "off");
             load.start();
-            scheduler.run(time, load::check, () -> load.hasCheckedEnough(time));
+            scheduler.run(time, load);
             progress.log("Faults: %s.", new TreeMap<>(scheduler.counts()));
             boolean enough = load.hasCheckedEnough(time);
             load.stop();
             String history = load.verify(true);
-            assertTrue(enough, "Too few transfers, reads, snapshots or backups succeeded during the faults.");
+            assertTrue(enough, "Too little has succeeded during the faults. " + load.describeBank());
             progress.log("PASSED with seed %d: %s.", seed, history);
         } catch (AssertionError | RuntimeException e) {
             progress.log("FAILED with seed %d: %s", seed, e.getMessage());

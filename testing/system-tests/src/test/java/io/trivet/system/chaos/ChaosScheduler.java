@@ -41,34 +41,34 @@ final class ChaosScheduler {
         this.random = random;
     }
 
-    /**
-     * Injects faults for the given time, then waits until all are repaired.
-     *
-     * @param check throws to end the run early after a violation
-     * @param hasCheckedEnough the faults go on until this holds, within a limit. Some seeds leave the cluster without a
-     *     quorum for most of a short run.
-     */
-    void run(Duration time, Runnable check, BooleanSupplier hasCheckedEnough) {
+    /** Injects faults for the given time, then waits until all are repaired. A violation ends the run early. */
+    void run(Duration time, CheckedLoad load) {
         long end = System.nanoTime() + time.toNanos();
-        long latestEnd = end + MAX_EXTENSION.toNanos();
         try {
             while (System.nanoTime() < end) {
                 if (random.nextBoolean()) {
                     awaitAll();
-                    check.run();
+                    load.check();
                     injectClusterWide(faults.nextClusterWide());
                 }
-                runPhase(1 + random.nextInt(MAX_CONCURRENT), Math.min(end, System.nanoTime() + PHASE.toNanos()), check);
+                runPhase(1 + random.nextInt(MAX_CONCURRENT), Math.min(end, System.nanoTime() + PHASE.toNanos()), load);
             }
-            while (!hasCheckedEnough.getAsBoolean() && System.nanoTime() < latestEnd) {
-                runPhase(1, System.nanoTime() + PHASE.toNanos(), check);
-                // On a slow machine, a backup that began during these faults needs a break to finish.
-                awaitAll();
-                TimedWait.poll(SETTLE_TIMEOUT, Duration.ofSeconds(1), hasCheckedEnough::getAsBoolean, enough -> enough);
-            }
+            extendUntil(() -> load.hasCheckedEnough(time), load);
             awaitAll();
         } finally {
             threads.shutdownNow();
+        }
+    }
+
+    /** Some seeds leave the cluster without a quorum for most of a short run, so the faults may have to go on. */
+    private void extendUntil(BooleanSupplier hasCheckedEnough, CheckedLoad load) {
+        long latestEnd = System.nanoTime() + MAX_EXTENSION.toNanos();
+        while (!hasCheckedEnough.getAsBoolean() && System.nanoTime() < latestEnd) {
+            load.makeRoomForTheBank();
+            runPhase(1, System.nanoTime() + PHASE.toNanos(), load);
+            // On a slow machine, a backup that began during these faults needs a break to finish.
+            awaitAll();
+            TimedWait.poll(SETTLE_TIMEOUT, Duration.ofSeconds(1), hasCheckedEnough::getAsBoolean, enough -> enough);
         }
     }
 
@@ -82,9 +82,9 @@ final class ChaosScheduler {
         }
     }
 
-    private void runPhase(int concurrency, long end, Runnable check) {
+    private void runPhase(int concurrency, long end, CheckedLoad load) {
         while (System.nanoTime() < end) {
-            check.run();
+            load.check();
             removeFinished();
             ChaosFault fault = faults.next();
             if (active.size() < concurrency && !hasActiveFault(fault.target())) {

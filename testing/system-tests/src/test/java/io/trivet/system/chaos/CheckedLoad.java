@@ -146,10 +146,22 @@ public final class CheckedLoad implements AutoCloseable {
                 && checkedBackups.get() >= MIN_BACKUPS * minutes;
     }
 
+    /**
+     * Slows down the single operations. At full speed, they can keep a slow machine so busy that one transfer outlasts
+     * the hold of a snapshot or a backup. Both are then refused, and nothing is left to check.
+     */
+    void makeRoomForTheBank() {
+        load.slowDown();
+    }
+
+    String describeBank() {
+        return "The bank: %s; %d backups.".formatted(bank.counts(), checkedBackups.get());
+    }
+
     /** Call this when all faults are repaired. The cluster must recover under load, and then the clients stop. */
     public void stop() {
         progress.log("All faults are repaired: %s.", load.summary());
-        progress.log("The bank: %s; %d backups.", bank.counts(), checkedBackups.get());
+        progress.log("%s", describeBank());
         inspector.awaitSettled();
         check();
         load.stop();
