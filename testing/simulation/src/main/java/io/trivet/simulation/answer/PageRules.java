@@ -61,7 +61,7 @@ final class PageRules {
         Set<String> unexplained = new TreeSet<>(shown.keySet());
         for (Map.Entry<String, KeyTimeline> timeline : covered.entrySet()) {
             String key = timeline.getKey();
-            List<Step> possible = selection.withExpired()
+            List<Step> possible = selection.isBackup()
                     ? timeline.getValue().stored(from, until)
                     : timeline.getValue().possible(from, until);
             List<Step> fits = new ArrayList<>(possible);

@@ -17,7 +17,7 @@ public record Selection(
         Optional<String> delimiter,
         Optional<String> after,
         boolean withDeleted,
-        boolean withExpired) {
+        boolean isBackup) {
 
     public static Selection of(String prefix) {
         return new Selection(
@@ -25,7 +25,7 @@ public record Selection(
     }
 
     public Selection where(Predicate<String> test) {
-        return new Selection(prefix, filter.and(test), order, delimiter, after, withDeleted, withExpired);
+        return new Selection(prefix, filter.and(test), order, delimiter, after, withDeleted, isBackup);
     }
 
     public Selection from(String start) {
@@ -37,23 +37,23 @@ public record Selection(
     }
 
     public Selection reversed() {
-        return new Selection(prefix, filter, order.reversed(), delimiter, after, withDeleted, withExpired);
+        return new Selection(prefix, filter, order.reversed(), delimiter, after, withDeleted, isBackup);
     }
 
     public Selection withDelimiter(String text) {
-        return new Selection(prefix, filter, order, Optional.of(text), after, withDeleted, withExpired);
+        return new Selection(prefix, filter, order, Optional.of(text), after, withDeleted, isBackup);
     }
 
     public Selection after(String name) {
-        return new Selection(prefix, filter, order, delimiter, Optional.of(name), withDeleted, withExpired);
+        return new Selection(prefix, filter, order, delimiter, Optional.of(name), withDeleted, isBackup);
     }
 
     public Selection andDeleted() {
-        return new Selection(prefix, filter, order, delimiter, after, true, withExpired);
+        return new Selection(prefix, filter, order, delimiter, after, true, isBackup);
     }
 
-    /** A backup may keep an expired value until its tombstone is written, because a restore leaves it out. */
-    public Selection andExpired() {
+    /** A backup shows what is stored, which includes an expired value without a tombstone, and an intent. */
+    public Selection forBackup() {
         return new Selection(prefix, filter, order, delimiter, after, withDeleted, true);
     }
 

@@ -76,7 +76,7 @@ final class SimBackup implements BackupSink {
         updated.forEach((key, item) -> saved.compute(key, (same, earlier) -> item.orElse(null)));
         cluster.trace().add(() -> gateway + " has backed up at " + micros / 1_000 + ": " + saved.values());
         List<ListedKey> items = List.copyOf(saved.values());
-        Selection all = Selection.of(prefix.text()).andExpired();
+        Selection all = Selection.of(prefix.text()).forBackup();
         // A transaction can take effect before the moment and commit after it, so only a search finds its cut.
         cluster.answers()
                 .addPage(new AnswerCheck.Request("backup", invoked, cluster.nowMicros(), gateway), pageOf(all, items));

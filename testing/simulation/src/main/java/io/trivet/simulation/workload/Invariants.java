@@ -227,11 +227,13 @@ public final class Invariants {
     /** A verified leader lists a row that only a later config's quorum holds, without having read it. */
     void onVerified(int partition, Ballot ballot) {
         rows.forEach((register, sentRows) -> {
+            if (register.partition != partition) {
+                return;
+            }
             RowStamp newest =
                     newestChosenRow(partition, register.key).map(Row::stamp).orElse(RowStamp.NONE);
             sentRows.values().stream()
-                    .filter(sent ->
-                            register.partition == partition && sent.row.stamp().isAbove(newest))
+                    .filter(sent -> sent.row.stamp().isAbove(newest))
                     .filter(sent -> !sent.mayBeShown && sent.stored.contains(ballot.worker()))
                     .filter(sent -> sent.row.stamp().ballot().epoch() < ballot.epoch())
                     .filter(sent -> !isPurged(register, sent.row) && isHeldByLaterQuorum(partition, sent, ballot))
