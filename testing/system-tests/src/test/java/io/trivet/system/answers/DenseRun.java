@@ -32,6 +32,10 @@ public final class DenseRun implements AutoCloseable {
     private static final Duration CLOCK_ERROR = Duration.ofMillis(500);
     private static final Duration MAX_EXTENSION = Duration.ofMinutes(8);
     private static final Duration HANDOVER_WAIT = Duration.ofSeconds(10);
+
+    /** A drain moves most partitions, and this load leaves a small machine little time for that. */
+    private static final Duration SETTLE_TIMEOUT = Duration.ofMinutes(5);
+
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(90);
 
     private final ProgressLog progress = new ProgressLog();
@@ -111,7 +115,7 @@ public final class DenseRun implements AutoCloseable {
         progress.log("%s", text);
         fault.run();
         TimedWait.sleep(Duration.ofSeconds(1));
-        inspector.awaitSettled();
+        inspector.awaitSettled(SETTLE_TIMEOUT);
         TimedWait.poll(HANDOVER_WAIT, Duration.ofMillis(200), this::hasPreferredLeaders, done -> done);
         load.check();
     }

@@ -97,9 +97,13 @@ public final class ClusterInspector {
 
     /** Waits until every responding node reports that all partitions are in place. */
     public void awaitSettled() {
+        awaitSettled(SETTLE_TIMEOUT);
+    }
+
+    public void awaitSettled(Duration limit) {
         TimedWait.until(
                 "waiting for the cluster to settle",
-                SETTLE_TIMEOUT,
+                limit,
                 () -> statuses().stream()
                         .flatMap(status -> remainingWork(status).stream())
                         .findFirst());
