@@ -16,14 +16,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the launcher script, for all that needs a real process. */
 @ExtendWith(TrivetExtension.class)
@@ -113,9 +117,26 @@ class CliProcessIT {
         assertTrue(client.lock("grün").tryAcquire().await().isPresent());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theLockOutlastsAKilledScriptUntilItsJobEndsOrIsStopped(boolean stops, TrivetClient client) throws Exception {
+        BufferedReader out = start("lock a -- sh -c 'sleep 300 & echo $! $PPID; kill -KILL $$'");
+        List<ProcessHandle> jobAndTrivet = Stream.of(out.readLine().split(" "))
+                .map(id -> ProcessHandle.of(Long.parseLong(id)).orElseThrow())
+                .toList();
+        assertTrue(out.readLine()
+                .endsWith("that it has left: " + jobAndTrivet.getFirst().pid() + "."));
+        assertTrue(client.lock("a").tryAcquire().await().isEmpty());
+
+        jobAndTrivet.get(stops ? 1 : 0).destroy();
+        assertEquals(137, process.waitFor());
+        assertTrue(client.lock("a").tryAcquire().await().isPresent());
+    }
+
     @Test
     void aKeyExistsWhileItsCommandRuns(TrivetClient client) throws Exception {
-        BufferedReader out = start("put web up --ttl 1h --while sh -c 'echo $0; read code; exit $code' --help");
+        BufferedReader out =
+                start("put web up --ttl 1h --while sh -c 'sleep 300 & echo $0; read code; exit $code' --help");
         assertEquals("--help", out.readLine());
         assertEquals("up", client.get("web").await().orElseThrow().text());
         process.outputWriter().append("42\n").flush();

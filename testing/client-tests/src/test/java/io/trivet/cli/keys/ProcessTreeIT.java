@@ -2,7 +2,9 @@ package io.trivet.cli.keys;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.fixture.Waits;
 import java.io.BufferedReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -27,10 +31,11 @@ class ProcessTreeIT {
     private ProcessTree start(String script) throws Exception {
         Path pipe = directory.resolve("pipe");
         assertEquals(0, new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor());
-        process = new ProcessBuilder("sh", "-c", "exec >\"$0\"; " + script, pipe.toString()).start();
+        ProcessTree tree = new ProcessTree(new ProcessBuilder("sh", "-c", "exec >\"$0\"; " + script, pipe.toString()));
+        process = tree.root();
         out = Files.newBufferedReader(pipe);
         assertEquals("started", out.readLine());
-        return new ProcessTree(process.toHandle());
+        return tree;
     }
 
     @AfterEach
@@ -48,6 +53,20 @@ class ProcessTreeIT {
     void killMissesNoChildOfAScriptThatKeepsForking() throws Exception {
         assertEquals(List.of(), start("trap '' TERM; " + FORKS).stop(Duration.ZERO));
         assertNull(out.readLine());
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void anOrphanBelongsToTheTreeButADaemonDoesNot() throws Exception {
+        ProcessTree tree = start("echo started; setsid sh -c 'sleep 60 >&- & echo $!'; sh -c 'sleep 60 & echo $!'");
+        ProcessHandle daemon = ProcessHandle.of(Long.parseLong(out.readLine())).orElseThrow();
+        ProcessHandle orphan = ProcessHandle.of(Long.parseLong(out.readLine())).orElseThrow();
+        process.waitFor();
+
+        Waits.awaitInCluster(() -> tree.search().equals(List.of(orphan)));
+        assertEquals(List.of(), tree.stop(Duration.ZERO));
+        assertNull(out.readLine());
+        assertTrue(daemon.destroy());
     }
 
     @Test

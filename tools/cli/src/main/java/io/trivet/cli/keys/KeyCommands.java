@@ -9,6 +9,7 @@ import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.WriteOptions;
 import io.trivet.api.WriteResult;
 import io.trivet.cli.connection.ClientCommand;
+import io.trivet.cli.keys.SupervisedCommand.Leftovers;
 import io.trivet.cli.terminal.CliFailure;
 import io.trivet.cli.terminal.EntryFormat;
 import io.trivet.cli.terminal.PrintableText;
@@ -225,7 +226,7 @@ public final class KeyCommands {
             Buffer bytes = value == null ? readValue() : Buffer.buffer(value);
             String type = contentType == null && value != null ? "text/plain" : contentType;
             Duration lease = ttl == null ? Duration.ofSeconds(15) : ttl;
-            SupervisedCommand child = new SupervisedCommand(streams, command, lease.dividedBy(10));
+            SupervisedCommand child = new SupervisedCommand(streams, command, lease.dividedBy(10), Leftovers.STOP);
             try {
                 return await(() -> register
                         ? child.runWith(client.register(key, bytes, type, lease, this::tellState))

@@ -2,6 +2,7 @@ package io.trivet.cli.keys;
 
 import io.trivet.api.LockOptions;
 import io.trivet.cli.connection.ClientCommand;
+import io.trivet.cli.keys.SupervisedCommand.Leftovers;
 import io.trivet.cli.terminal.CliFailure;
 import io.trivet.client.Lease;
 import io.trivet.client.TrivetLock;
@@ -82,7 +83,7 @@ public final class LockCommand extends ClientCommand {
         }
         TrivetLock lock = client.semaphore(
                 name, permits, new LockOptions().setLease(leaseLength).setPrefix(prefix));
-        SupervisedCommand child = new SupervisedCommand(streams, command, killAfter);
+        SupervisedCommand child = new SupervisedCommand(streams, command, killAfter, Leftovers.AWAIT);
         Future<Lease> acquired = wait == null ? acquireWithoutLimit(lock) : lock.acquire(wait);
         return child.runWith(
                 acquired,

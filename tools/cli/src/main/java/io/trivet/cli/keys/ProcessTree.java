@@ -9,10 +9,19 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** A process and its descendants. Remembers them, because a process leaves the system's tree when its parent ends. */
+/**
+ * A process and its descendants. A process leaves the system's tree when its parent ends, so this class remembers those
+ * that it has seen. On Linux, it also finds the others, by a variable that they have inherited.
+ */
 final class ProcessTree {
+    /** A node would refuse to start with an unknown variable whose name begins with TRIVET_. */
+    private static final String MARK = "STARTED_BY_TRIVET";
+
+    private static final int STATE = 0;
+    private static final int SESSION = 3;
     private static final Duration POLL = Duration.ofMillis(50);
     private static final Duration SIGNAL_LIMIT = Duration.ofSeconds(2);
     /** A process that this user may not signal never freezes. */
@@ -21,20 +30,54 @@ final class ProcessTree {
     /** Parents come first. */
     private final Set<ProcessHandle> members = new LinkedHashSet<>();
 
-    ProcessTree(ProcessHandle root) {
-        members.add(root);
+    private final String mark = UUID.randomUUID().toString();
+    private final Process root;
+
+    /** The root may start a session of its own. A process in any further session has detached itself. */
+    private final List<String> sessions;
+
+    ProcessTree(ProcessBuilder builder) throws IOException {
+        builder.environment().put(MARK, mark);
+        root = builder.start();
+        members.add(root.toHandle());
+        sessions = List.of(status(ProcessHandle.current(), SESSION), Long.toString(root.pid()));
+    }
+
+    Process root() {
+        return root;
+    }
+
+    /** Returns the processes that still run. */
+    List<ProcessHandle> search() {
+        refresh();
+        return running();
+    }
+
+    /** The next search finds a daemon again only if its parent still runs. */
+    void forgetDaemons() {
+        members.removeIf(member -> !isAttached(member));
+    }
+
+    private boolean isAttached(ProcessHandle process) {
+        return sessions.contains(status(process, SESSION));
     }
 
     /** Returns whether there are new descendants. */
-    boolean refresh() {
+    private boolean refresh() {
         members.removeIf(member -> !member.isAlive());
+        int known = members.size();
+        ProcessHandle.allProcesses()
+                .filter(other -> !members.contains(other) && isAttached(other))
+                .filter(other -> read(other, "environ").contains(mark))
+                .forEach(members::add);
         Set<ProcessHandle> found = new LinkedHashSet<>();
         for (ProcessHandle member : members) {
             if (found.add(member)) {
                 member.descendants().forEach(found::add);
             }
         }
-        return members.addAll(found);
+        members.addAll(found);
+        return members.size() > known;
     }
 
     /** Sends TERM, and later KILL. Returns the processes that still run after that. */
@@ -52,11 +95,12 @@ final class ProcessTree {
 
     /** Otherwise a process could start a child after the search and before its own end, and that child would stay. */
     private void freeze() {
-        members.removeIf(member -> !member.isAlive());
+        refresh();
         for (int round = 0; round < MAX_FREEZE_ROUNDS && !members.isEmpty(); round++) {
             signal("STOP", List.copyOf(members));
             // A process first finishes the fork that it has begun.
-            boolean frozen = members.stream().noneMatch(member -> hasState(member, 'R'));
+            boolean frozen =
+                    members.stream().noneMatch(member -> status(member, STATE).equals("R"));
             if (!refresh() && frozen) {
                 return;
             }
@@ -87,17 +131,21 @@ final class ProcessTree {
     /** Java counts a zombie as alive, and many containers never collect their zombies. */
     private List<ProcessHandle> running() {
         return members.stream()
-                .filter(member -> member.isAlive() && !hasState(member, 'Z'))
+                .filter(member -> member.isAlive() && !status(member, STATE).equals("Z"))
                 .toList();
     }
 
-    /** Only Linux shows the state. Elsewhere, the result is false. */
-    private static boolean hasState(ProcessHandle process, char state) {
+    /** Returns one of the fields behind the program's name. Only Linux shows them. Elsewhere, all are empty. */
+    private static String status(ProcessHandle process, int field) {
+        String stat = read(process, "stat");
+        return stat.isEmpty() ? "" : stat.substring(stat.lastIndexOf(')') + 2).split(" ")[field];
+    }
+
+    private static String read(ProcessHandle process, String file) {
         try {
-            String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"), StandardCharsets.ISO_8859_1);
-            return stat.startsWith(") " + state, stat.lastIndexOf(')'));
+            return Files.readString(Path.of("/proc/" + process.pid(), file), StandardCharsets.ISO_8859_1);
         } catch (IOException unknown) {
-            return false;
+            return "";
         }
     }
 

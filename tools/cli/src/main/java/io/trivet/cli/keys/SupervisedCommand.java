@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -26,20 +27,33 @@ final class SupervisedCommand {
         kill -s TERM "$pid"
         """;
 
+    private static final long POLL_MILLIS = 500;
+    private static final long SHORT_POLL_MILLIS = 20;
+
     private final CompletableFuture<Integer> interrupted = new CompletableFuture<>();
     private final StandardStreams streams;
     private final List<String> command;
     private final Duration killAfter;
+    private final Leftovers leftovers;
     private ProcessTree tree;
     private Process relay;
     private PrintWriter relayInput;
     private Process process;
 
+    /** Says what happens to the processes that outlive the command. After a signal, they are always stopped. */
+    enum Leftovers {
+        /** They may be the job, which has only lost the script around it. */
+        AWAIT,
+        /** A helper must not keep a service registered that has ended. */
+        STOP
+    }
+
     /** Handles the signals of this process from now on. */
-    SupervisedCommand(StandardStreams streams, List<String> command, Duration killAfter) {
+    SupervisedCommand(StandardStreams streams, List<String> command, Duration killAfter, Leftovers leftovers) {
         this.streams = streams;
         this.command = command;
         this.killAfter = killAfter;
+        this.leftovers = leftovers;
         ProcessSignal.handleAll(this::onSignal);
     }
 
@@ -59,7 +73,7 @@ final class SupervisedCommand {
         if (!startAfter(registration, unused -> Map.of())) {
             return interrupted.join();
         }
-        process.onExit().join();
+        awaitEnd(new CompletableFuture<>());
         tellAbout(stop());
         return process.exitValue();
     }
@@ -88,30 +102,71 @@ final class SupervisedCommand {
         try {
             relay = new ProcessBuilder("/bin/sh", "-c", RELAY).start();
             relayInput = new PrintWriter(relay.getOutputStream(), true, StandardCharsets.US_ASCII);
-            process = builder.start();
+            tree = new ProcessTree(builder);
         } catch (IOException failure) {
             throw new CliFailure(CliFailure.CANNOT_RUN, failure.getMessage());
         }
+        process = tree.root();
         relayInput.println(process.pid());
-        tree = new ProcessTree(process.toHandle());
+        // Another process may get the same id later.
+        process.onExit().thenRun(relay::destroyForcibly);
     }
 
     private synchronized void onSignal(ProcessSignal signal) {
-        if (process == null) {
+        // A terminal sends Ctrl-C to the command too, and many programs skip their cleanup at a second INT.
+        boolean mayBeCtrlC = signal.name().equals("INT") && streams.inputIsTerminal();
+        if (process != null && process.isAlive() && !mayBeCtrlC) {
+            search();
+            relayInput.println(signal.name());
+        }
+        // USR1 does not ask a running command to end.
+        if (process == null || !signal.name().equals("USR1")) {
             interrupted.complete(signal.exitCode());
-        } else if (!signal.name().equals("INT") || !streams.inputIsTerminal()) {
-            // A terminal sends Ctrl-C to the command too, and many programs skip their cleanup at a second INT.
-            tree.refresh();
-            if (process.isAlive()) {
-                relayInput.println(signal.name());
+        }
+    }
+
+    private void awaitEnd(CompletableFuture<?> lost) {
+        CompletableFuture<?> ended = CompletableFuture.anyOf(process.onExit(), lost);
+        while (!completesWithin(POLL_MILLIS, ended)) {
+            search();
+        }
+        search();
+        if (leftovers == Leftovers.AWAIT) {
+            awaitLeftovers(CompletableFuture.anyOf(interrupted, lost));
+        }
+    }
+
+    /** A search can miss a process that is just starting a program, so only two empty searches end the wait. */
+    private void awaitLeftovers(CompletableFuture<?> stopped) {
+        boolean hasTold = false;
+        for (int empty = 0; empty < 2 && !completesWithin(hasTold ? POLL_MILLIS : SHORT_POLL_MILLIS, stopped); ) {
+            List<ProcessHandle> left = search();
+            empty = left.isEmpty() ? empty + 1 : 0;
+            if (!left.isEmpty() && !hasTold) {
+                streams.tell("The command has ended. Waiting for the processes that it has left: " + ids(left) + ".");
+                hasTold = true;
             }
         }
+    }
+
+    /** A signal is meant for all processes that the command has at that moment, even for its daemons. */
+    private synchronized List<ProcessHandle> search() {
+        if (!interrupted.isDone()) {
+            tree.forgetDaemons();
+        }
+        return tree.search();
+    }
+
+    private static boolean completesWithin(long millis, CompletableFuture<?> event) {
+        return event.thenApply(any -> true)
+                .completeOnTimeout(false, millis, TimeUnit.MILLISECONDS)
+                .join();
     }
 
     private int supervise(Lease lease) {
         CompletableFuture<String> lost = new CompletableFuture<>();
         lease.onLost(lost::complete);
-        CompletableFuture.anyOf(process.onExit(), lost).join();
+        awaitEnd(lost);
         boolean held = lease.isHeld();
         List<ProcessHandle> survivors = stop();
         if (!held) {
@@ -136,16 +191,15 @@ final class SupervisedCommand {
     }
 
     private static String describe(List<ProcessHandle> survivors) {
-        String ids = survivors.stream().map(survivor -> "" + survivor.pid()).collect(Collectors.joining(" "));
-        return "These processes of the command could not be stopped, and still run without the lease: " + ids
+        return "These processes of the command could not be stopped, and still run without the lease: " + ids(survivors)
                 + ". They may belong to another user. Stop them yourself.";
     }
 
-    /**
-     * Stops the command if it still runs, its descendants, and the descendants that it had at an earlier signal.
-     *
-     * @return the processes that could not be stopped
-     */
+    private static String ids(List<ProcessHandle> processes) {
+        return processes.stream().map(each -> "" + each.pid()).collect(Collectors.joining(" "));
+    }
+
+    /** Stops all processes that still run, and returns those that could not be stopped. */
     private synchronized List<ProcessHandle> stop() {
         List<ProcessHandle> survivors = tree.stop(killAfter);
         relay.destroyForcibly();
