@@ -11,6 +11,8 @@ export interface LeaseOptions extends CallOptions {
 /** The last fifth of a lease covers differences between the workers' clocks, and gives the holder time to stop. */
 const HELD_PART = 0.8;
 const RENEWAL_PART = 0.25;
+/** Timers stand still while the machine is suspended, so a long one would report the loss late. */
+const MAX_EXPIRY_TIMER_MS = 1_000;
 /** The time to remove a grant that the caller does not get. */
 export const ABANDON_MS = 1_000;
 
@@ -18,10 +20,27 @@ export function expiredError(): NotDoneError {
   return new NotDoneError(localProblem("lease-expired", "The lease was over before it was confirmed."));
 }
 
+/**
+ * The clock of `performance.now()`, plus the time for which this machine has been suspended since the clock's creation.
+ * Only the wall clock shows that time. Create a clock before you ask for a lease or its renewal.
+ */
+export class LeaseClock {
+  // Here and below, the order of the two readings keeps a stall between them from counting as a suspension.
+  readonly #offset = -performance.now() + Date.now();
+  #suspendedMs = 0;
+
+  /** Never goes back, even if the wall clock does. */
+  now(): number {
+    this.#suspendedMs = Math.max(this.#suspendedMs, Date.now() - performance.now() - this.#offset);
+    return performance.now() + this.#suspendedMs;
+  }
+}
+
 export interface Grant {
   fencingNumber: number;
   /** The earliest time at which the cluster can have started the lease. */
   startedAt: number;
+  clock: LeaseClock;
 }
 
 /** A held lock or an owned key. It renews itself, and keeps the process alive, until it is released or lost. */
@@ -32,7 +51,7 @@ export abstract class Lease implements AsyncDisposable {
   /** The client ends these leases, and awaits their running releases, before it closes its connections. */
   readonly #openLeases: Set<Lease>;
   readonly #ended = new AbortController();
-  #grant: Grant = { fencingNumber: 0, startedAt: -Infinity };
+  #grant: Grant = { fencingNumber: 0, startedAt: -Infinity, clock: new LeaseClock() };
   #timers: NodeJS.Timeout[] = [];
   #renewalFailure: unknown;
   #released: Promise<void> | undefined;
@@ -129,16 +148,19 @@ export abstract class Lease implements AsyncDisposable {
     return this.#msUntil(HELD_PART, grant) > 0;
   }
 
-  #msUntil(part: number, { startedAt } = this.#grant): number {
-    return Math.max(0, startedAt + this.leaseMs * part - performance.now());
+  #msUntil(part: number, { startedAt, clock } = this.#grant): number {
+    return Math.max(0, startedAt + this.leaseMs * part - clock.now());
   }
 
   #schedule(renewalMs = this.#msUntil(RENEWAL_PART)): void {
     this.#timers.forEach(clearTimeout);
-    this.#timers = [
-      setTimeout(() => void this.#renew(), renewalMs),
-      setTimeout(() => this.#lose("it was not renewed in time"), this.#msUntil(HELD_PART)),
-    ];
+    this.#timers = [setTimeout(() => void this.#renew(), renewalMs)];
+    this.#awaitExpiry();
+  }
+
+  #awaitExpiry(): void {
+    const waitMs = Math.min(MAX_EXPIRY_TIMER_MS, this.#msUntil(HELD_PART));
+    this.#timers[1] = setTimeout(() => this.isHeld() && this.#awaitExpiry(), waitMs);
   }
 
   async #renew(): Promise<void> {
@@ -146,11 +168,12 @@ export abstract class Lease implements AsyncDisposable {
     try {
       // Even a short lease must have the time to get past a paused node.
       const attemptMs = this.leaseMs / 5;
+      const clock = new LeaseClock();
       const startedAt = await this.requestRenewal({ attemptMs, signal: this.signal });
       this.#renewalFailure = undefined;
       if (startedAt === undefined) return this.#lose("it has expired, or somebody else has ended it");
       if (!this.isHeld()) return;
-      this.#grant = { ...this.#grant, startedAt };
+      this.#grant = { ...this.#grant, startedAt, clock };
       this.#schedule();
     } catch (error) {
       this.#renewalFailure = error;

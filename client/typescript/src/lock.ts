@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { check, checkKey, checkOptions, checkRange, checkText } from "./arguments.js";
 import { backoffMs, type Call, type Cluster } from "./cluster.js";
 import { isTemporary, notDone, NotDoneError } from "./errors.js";
-import { ABANDON_MS, expiredError, type Grant, Lease, type LeaseOptions } from "./lease.js";
+import { ABANDON_MS, expiredError, type Grant, Lease, LeaseClock, type LeaseOptions } from "./lease.js";
 import { decodeJson, encodePath } from "./wire.js";
 
 export interface LockOptions extends LeaseOptions {
@@ -88,6 +88,7 @@ export class LockLease extends Lease {
   }
 
   #call(method: Call<Grant>["method"], call: Partial<Call<unknown>>): Promise<Grant | undefined> {
+    const clock = new LeaseClock();
     return this.cluster.call({
       ...call,
       method,
@@ -98,7 +99,7 @@ export class LockLease extends Lease {
         if (status !== 200) return undefined;
         const lease = decodeJson<{ fencing_number: number; waited_ms?: number }>(body);
         check(Number.isSafeInteger(lease.fencing_number), "A rounded fencing number would protect nothing.");
-        return { fencingNumber: lease.fencing_number, startedAt: sentAt + (lease.waited_ms ?? 0) };
+        return { fencingNumber: lease.fencing_number, startedAt: sentAt + (lease.waited_ms ?? 0), clock };
       },
     });
   }

@@ -2,7 +2,7 @@ import { check, putFields } from "./arguments.js";
 import type { Call, Cluster } from "./cluster.js";
 import { ConditionFailedError } from "./errors.js";
 import { WriteCertainty } from "./idempotency.js";
-import { ABANDON_MS, expiredError, type Grant, Lease, type LeaseOptions } from "./lease.js";
+import { ABANDON_MS, expiredError, type Grant, Lease, LeaseClock, type LeaseOptions } from "./lease.js";
 import type { Reply } from "./node.js";
 import { keyPath } from "./wire.js";
 
@@ -50,12 +50,13 @@ export class KeyLease extends Lease {
   write(): Promise<Grant> {
     // The lease counts from before the first attempt, because a retry may only repeat that attempt's answer.
     const startedAt = performance.now();
+    const clock = new LeaseClock();
     const { etag, idempotencyKey } = this.#creation;
     const decode = ({ message: { headers } }: Reply) => {
       const fencingNumber = Number(headers["trivet-fencing-number"]);
       check(headers.etag !== undefined && Number.isSafeInteger(fencingNumber), "A key must have both of these.");
       this.#etag = headers.etag;
-      return { fencingNumber, startedAt };
+      return { fencingNumber, startedAt, clock };
     };
     const { body, type } = this.#put;
     const headers = { "content-type": type, "if-match": etag, "if-none-match": etag ? undefined : "*" };

@@ -19,7 +19,26 @@ _LONGEST_WAIT = 2
 # The last fifth covers differences between the clocks of the workers, and gives the holder time to stop.
 _USABLE_PART = 0.8
 _CLEAN_UP_SECONDS = 3
+# Timers stand still while the machine is suspended, so a long one would report the loss late.
+_LONGEST_EXPIRY_WAIT = 1
 _ENDED = ("no-such-lease", "no-such-key", "precondition-failed")
+
+
+class _LeaseClock:
+    """The monotonic clock, plus the time for which this machine has been suspended since the clock's creation.
+
+    Only the wall clock shows that time. Create a clock before you ask for a lease or its renewal.
+    """
+
+    def __init__(self) -> None:
+        # Here and below, the order of the two readings keeps a stall between them from counting as a suspension.
+        self._offset = -time.monotonic() + time.time()
+        self._suspended = 0.0
+
+    def now(self) -> float:
+        """Never goes back, even if the wall clock does."""
+        self._suspended = max(self._suspended, time.time() - time.monotonic() - self._offset)
+        return time.monotonic() + self._suspended
 
 
 class AsyncLease(ABC):
@@ -40,6 +59,7 @@ class AsyncLease(ABC):
         self._transport = transport
         self._runtime = transport.runtime
         self._started_at = 0.0
+        self._clock = _LeaseClock()
         self._last_failure = ""
         self._ended = transport.runtime.flag()
         # No renewal may revive a lease that a thread has seen as over.
@@ -91,7 +111,7 @@ class AsyncLease(ABC):
 
     async def _keep_renewing(self) -> None:
         while not await self._runtime.wait(self._ended, max(self._time_until(1 / 4), self._seconds / 50)) and self.held:
-            request = self._renewal()
+            request, clock = self._renewal(), _LeaseClock()
             try:
                 is_same = await self._transport.call(request, self._is_same_grant, self._time_until(_USABLE_PART))
             except NotDoneError as error:
@@ -103,11 +123,11 @@ class AsyncLease(ABC):
                 if not is_same:
                     self._lose("Others may have held the lock meanwhile.")
                 elif self.held:
-                    self._started_at, self._last_failure = request.sent_at, ""
+                    self._started_at, self._clock, self._last_failure = request.sent_at, clock, ""
 
     async def _await_expiry(self) -> None:
         while self.held:
-            await self._runtime.wait(self._ended, self._time_until(_USABLE_PART))
+            await self._runtime.wait(self._ended, min(_LONGEST_EXPIRY_WAIT, self._time_until(_USABLE_PART)))
         self._lose(f"It was not renewed in time.{self._last_failure}")
 
     def _lose(self, reason: str) -> None:
@@ -137,7 +157,7 @@ class AsyncLease(ABC):
                 log.warning("%r may stay taken until its lease expires. The release failed: %s", self.key, error)
 
     def _time_until(self, part: float) -> float:
-        return self._started_at + part * self._seconds - time.monotonic()
+        return self._started_at + part * self._seconds - self._clock.now()
 
     def _urgent(self, method: str, path: str, query: Json, headers: dict[str, str]) -> Request:
         # Even a short lease must have the time to get past a paused node.
@@ -171,7 +191,7 @@ class LockLease(AsyncLease):
     async def _await_grant(self, deadline: float, query: Json, certainty: Certainty) -> None:
         nodes = self._transport.nodes
         while True:
-            request = self._request("POST", query)
+            request, self._clock = self._request("POST", query), _LeaseClock()
             request.certainty = certainty
             request.wait_until = min(deadline, time.monotonic() + (_LONGEST_WAIT if nodes.was_reached else 0))
             try:
@@ -223,7 +243,7 @@ class KeyLease(AsyncLease):
 
     async def create(self, put: Operation) -> AsyncLease:
         # The lease counts from before the first attempt, because a retry may only repeat that attempt's answer.
-        self._started_at = time.monotonic()
+        self._started_at, self._clock = time.monotonic(), _LeaseClock()
         self._etag, self.fencing_number = await self.write(put)
         if not self.held:
             await self._clean_up()

@@ -6,6 +6,7 @@ import io.trivet.api.WriteOptions;
 import io.trivet.blocking.AsyncTrivet;
 import io.trivet.blocking.Trivet;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -43,8 +44,9 @@ public final class TrivetLockProvider implements ExtensibleLockProvider {
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
         String key = prefix + configuration.getName();
         WriteOptions options = new WriteOptions().setIfAbsent().setTtl(ttl(configuration));
+        Instant sentAt = ClockProvider.now();
         return await("take", key, client.put(key, Utils.getHostname(), options))
-                .map(created -> new JobLock(configuration, key, created.etag()));
+                .map(created -> new JobLock(configuration, key, created.etag()).unlessExpired(sentAt, true));
     }
 
     private static Duration ttl(LockConfiguration configuration) {
@@ -90,8 +92,26 @@ public final class TrivetLockProvider implements ExtensibleLockProvider {
 
         @Override
         protected Optional<SimpleLock> doExtend(LockConfiguration next) {
+            Instant sentAt = ClockProvider.now();
             return await("extend", key, client.touch(key, ttl(next), ifHeld()))
-                    .map(extended -> new JobLock(next, key, etag));
+                    .map(extended -> new JobLock(next, key, etag).unlessExpired(sentAt, false));
+        }
+
+        /**
+         * The expiry may count from the first attempt, so another instance may already have the lock.
+         *
+         * @param isNew whether no job runs yet, so that the key would only block the other instances
+         */
+        JobLock unlessExpired(Instant sentAt, boolean isNew) {
+            if (ClockProvider.now().isBefore(sentAt.plus(ttl(lockConfiguration)))) {
+                return this;
+            }
+            if (isNew) {
+                // If this fails, the key expires.
+                client.delete(key, ifHeld()).exceptionally(failure -> false).join();
+            }
+            throw new LockException("The lock '" + key + "' was confirmed only after lockAtMostFor had passed, so"
+                    + " another instance may have it. Use a longer lockAtMostFor.");
         }
 
         private WriteOptions ifHeld() {

@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.blocking.Trivet;
 import io.trivet.client.TrivetClient;
+import io.trivet.fixture.Waits;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.TrivetExtension;
+import java.time.Duration;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs ShedLock's own tests. */
@@ -32,6 +35,17 @@ final class ShedLockSuiteIT extends AbstractExtensibleLockProviderIntegrationTes
     @Override
     protected ExtensibleLockProvider getLockProvider() {
         return new TrivetLockProvider(trivet);
+    }
+
+    /** The original has a lockAtMostFor of 50 ms, which a busy machine can use up before the lock is confirmed. */
+    @Test
+    @Override
+    public void shouldTimeout() {
+        assertTrue(getLockProvider()
+                .lock(lockConfig(LOCK_NAME1, Duration.ofSeconds(3), Duration.ZERO))
+                .isPresent());
+        Waits.awaitInCluster(
+                () -> getLockProvider().lock(lockConfig(LOCK_NAME1)).isPresent());
     }
 
     @Override

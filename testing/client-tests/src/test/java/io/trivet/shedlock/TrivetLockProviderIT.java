@@ -9,8 +9,10 @@ import io.trivet.blocking.Trivet;
 import io.trivet.client.TrivetClient;
 import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.TrivetExtension;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import net.javacrumbs.shedlock.core.ClockProvider;
@@ -80,8 +82,29 @@ final class TrivetLockProviderIT {
     }
 
     @Test
-    void aFailureIsNotMistakenForATakenLock() {
+    void aLockThatIsConfirmedTooLateIsRefused(TrivetCluster cluster) {
+        try (Trivet slow = Trivet.builder(cluster.url("w1"))
+                .tokenSupplier(TrivetLockProviderIT::passTwoDays)
+                .build()) {
+            assertThrows(LockException.class, () -> new TrivetLockProvider(slow).lock(job(Duration.ZERO)));
+            assertTrue(trivet.get(KEY).isEmpty());
+            SimpleLock lock = new TrivetLockProvider(slow)
+                    .lock(new LockConfiguration(ClockProvider.now(), "job", DAY.multipliedBy(3), Duration.ZERO))
+                    .orElseThrow();
+            assertThrows(LockException.class, () -> lock.extend(DAY, Duration.ZERO));
+        } finally {
+            ClockProvider.setClock(Clock.systemUTC());
+        }
+    }
 
+    /** The client asks for a token during each call. */
+    private static String passTwoDays() {
+        ClockProvider.setClock(Clock.fixed(ClockProvider.now().plus(DAY).plus(DAY), ZoneOffset.UTC));
+        return "unused";
+    }
+
+    @Test
+    void aFailureIsNotMistakenForATakenLock() {
         trivet.close();
         assertThrows(LockException.class, () -> provider.lock(job(HOUR)));
     }

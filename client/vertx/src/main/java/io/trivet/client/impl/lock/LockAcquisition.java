@@ -57,24 +57,23 @@ final class LockAcquisition implements LockRequest {
         long waitMillis = Math.min(millisLeft, maxWaitMillis);
         call = LockRequests.acquire(spec, leaseId, waitMillis);
         trace.addTo(call);
+        LeaseClock clock = new LeaseClock();
         abortCall = Promise.promise();
         call.abortedBy = abortCall.future();
         dispatcher
                 .run(call, delayMillis, dispatcher.deadline(null) + waitMillis)
-                .onComplete(answer -> onAnswer(answer, waitMillis == millisLeft));
+                .onComplete(answer -> onAnswer(answer, clock, waitMillis == millisLeft));
     }
 
-    private void onAnswer(AsyncResult<Grant> answer, boolean isLast) {
+    private void onAnswer(AsyncResult<Grant> answer, LeaseClock clock, boolean isLast) {
         if (answer.succeeded()) {
             RenewedLease granted = new RenewedLease(dispatcher, spec, leaseId, answer.result());
-            if (granted.start(call.sentAt)) {
+            if (granted.start(call.sentAt, clock)) {
                 hold(granted);
                 return;
             }
         }
-        Problem problem = answer.failed()
-                ? call.failure
-                : Problem.local("lease-expired", "The lease was over before it was confirmed. Use a longer lease.");
+        Problem problem = answer.failed() ? call.failure : RenewedLease.CONFIRMED_TOO_LATE;
         mustRelease |= answer.succeeded() || call.certainty.isInDoubt() || problem.status() == 503;
         boolean timedOut = problem.type().equals(TIMEOUT);
         // A node ends a wait early if the lease has lost its place in the queue.

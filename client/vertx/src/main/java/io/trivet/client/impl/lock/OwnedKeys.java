@@ -39,14 +39,17 @@ public final class OwnedKeys {
         NodeRequest<WriteResult> put = put(spec, value, contentType, condition);
         // The lease counts from before the first attempt, because a retry may only repeat that attempt's answer.
         long startedAt = ResponseTimes.now();
+        LeaseClock clock = new LeaseClock();
         return dispatcher
                 .context()
                 .succeededFuture()
                 .compose(now -> dispatcher.call("put-owned", put, null))
-                .map(created -> {
+                .compose(created -> {
                     KeyLease lease = new KeyLease(spec, UUID.fromString(put.certainty.key(dispatcher.keys())), created);
-                    lease.extend(startedAt);
-                    return lease;
+                    return lease.start(startedAt, clock)
+                            ? Future.succeededFuture(lease)
+                            : lease.end()
+                                    .transform(any -> Future.failedFuture(RenewedLease.CONFIRMED_TOO_LATE.toNotDone()));
                 });
     }
 
@@ -65,12 +68,13 @@ public final class OwnedKeys {
         @Override
         void requestRenewal() {
             long startedAt = ResponseTimes.now();
+            LeaseClock sinceRequest = new LeaseClock();
             Future<?> touch = sendWithin(length.toMillis() / 20, batch -> batch.touch(key(), length, ifUnchanged));
             touch.onComplete(touched -> {
                 TrivetException cause = (TrivetException) touched.cause();
                 alone = touched.failed() && cause.type().equals("key-not-allowed");
                 if (touched.succeeded()) {
-                    extend(startedAt);
+                    extend(startedAt, sinceRequest);
                 } else if (cause instanceof ConditionFailedException) {
                     lose("the key has expired, or somebody has written or deleted it.");
                 } else {

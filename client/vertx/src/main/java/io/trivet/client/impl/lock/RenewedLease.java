@@ -20,7 +20,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * public methods. The others belong to the client's event loop.
  */
 sealed class RenewedLease implements Lease permits OwnedKeys.KeyLease {
+    static final Problem CONFIRMED_TOO_LATE =
+            Problem.local("lease-expired", "The lease was over before it was confirmed. Use a longer lease.");
+
     private static final long RETRY_MILLIS = 100;
+
+    /** Timers stand still while the machine is suspended, so a long one would report the loss late. */
+    private static final long MAX_EXPIRY_TIMER_MILLIS = 1_000;
 
     private final CallDispatcher dispatcher;
     private final LockSpec spec;
@@ -34,8 +40,9 @@ sealed class RenewedLease implements Lease permits OwnedKeys.KeyLease {
     private long expiryTimer = -1;
     private String lastFailure = "";
 
-    // The monitor guards these two fields, so that no renewal can revive a lease that a thread has seen as over.
-    private long heldUntil = Long.MAX_VALUE;
+    // The monitor guards these fields, so that no renewal can revive a lease that a thread has seen as over.
+    private LeaseClock clock;
+    private long heldUntil;
     private boolean ended;
 
     RenewedLease(CallDispatcher dispatcher, LockSpec spec, UUID id, Grant grant) {
@@ -47,13 +54,11 @@ sealed class RenewedLease implements Lease permits OwnedKeys.KeyLease {
     }
 
     /** Starts the renewals. Returns false if the grant came too late to be of use. */
-    boolean start(long sentAt) {
+    synchronized boolean start(long sentAt, LeaseClock sinceRequest) {
         long startedAt = sentAt + grant.waitedMillis();
-        boolean inTime = ResponseTimes.now() < heldUntil(startedAt);
-        if (inTime) {
-            extend(startedAt);
-        }
-        return inTime;
+        clock = sinceRequest;
+        heldUntil = heldUntil(startedAt);
+        return extend(startedAt, sinceRequest);
     }
 
     /** The last fifth covers differences between the clocks of the workers, and gives the holder time to stop. */
@@ -62,14 +67,27 @@ sealed class RenewedLease implements Lease permits OwnedKeys.KeyLease {
     }
 
     /** Counts from sending, because the cluster may have started the lease at any moment since then. */
-    synchronized void extend(long sentAt) {
-        if (isHeld()) {
-            heldUntil = heldUntil(sentAt);
-            cancelTimers();
-            expiryTimer = runAt(heldUntil, () -> expire(sentAt + length.toMillis()));
-            renewalTimer = runAt(sentAt + length.toMillis() / 4, this::renew);
-            lastFailure = "";
+    synchronized boolean extend(long sentAt, LeaseClock sinceRequest) {
+        if (!isHeld()) {
+            return false;
         }
+        clock = sinceRequest;
+        heldUntil = heldUntil(sentAt);
+        cancelTimers();
+        awaitExpiry(sentAt);
+        renewalTimer = runAt(sentAt + length.toMillis() / 4, this::renew);
+        lastFailure = "";
+        return true;
+    }
+
+    private void awaitExpiry(long startedAt) {
+        expiryTimer = runAt(Math.min(heldUntil(startedAt), ResponseTimes.now() + MAX_EXPIRY_TIMER_MILLIS), () -> {
+            if (isHeld()) {
+                awaitExpiry(startedAt);
+            } else {
+                expire(startedAt + length.toMillis());
+            }
+        });
     }
 
     private void renew() {
@@ -80,10 +98,11 @@ sealed class RenewedLease implements Lease permits OwnedKeys.KeyLease {
 
     void requestRenewal() {
         NodeRequest<Grant> request = LockRequests.renew(spec, id);
+        LeaseClock sinceRequest = new LeaseClock();
         dispatcher.run(request, 0, dispatcher.deadline(null)).onComplete(renewed -> {
             // A delayed copy of the first request can acquire the lock again, after others have held it.
             if (renewed.succeeded() && renewed.result().fencingNumber() == fencingNumber()) {
-                extend(request.sentAt);
+                extend(request.sentAt, sinceRequest);
             } else if (renewed.succeeded() || request.failure.isLeaseLost()) {
                 lose("it has expired, or somebody else has released it.");
             } else {
@@ -197,7 +216,7 @@ sealed class RenewedLease implements Lease permits OwnedKeys.KeyLease {
 
     @Override
     public synchronized boolean isHeld() {
-        return !ended && ResponseTimes.now() < heldUntil;
+        return !ended && clock.now() < heldUntil;
     }
 
     @Override
