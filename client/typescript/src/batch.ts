@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type CallOptions, checkOptions, checkRange, type Conditions, type Repeatable } from "./arguments.js";
+import { type CallOptions, check, checkOptions, checkRange, type Conditions, type Repeatable } from "./arguments.js";
 import { backoffMs, MIN_RETRY_MS } from "./cluster.js";
 import { isTemporary, localProblem, notDone, OutcomeUnknownError, serverProblem, TrivetError } from "./errors.js";
 import { WriteCertainty } from "./idempotency.js";
@@ -32,6 +32,16 @@ interface PendingOperation {
 /** Sends any number of operations in few requests. A batch is not atomic. Operations on one key run in order. */
 export class Batch extends OperationBuilder<Conditions & Repeatable> {
   protected readonly extraOptions = ["ifMatch", "ifAbsent", "idempotencyKey"];
+  #executed = false;
+
+  protected override add(operation: Operation, options?: Conditions & Repeatable): this {
+    this.#checkNotExecuted();
+    return super.add(operation, options);
+  }
+
+  #checkNotExecuted(): void {
+    check(!this.#executed, "This batch was already executed. Create another batch.");
+  }
 
   /** Sets a new expiry, and keeps the value and its ETag. */
   touch(key: string, ttlMs: number, options: Conditions & Repeatable = {}): this {
@@ -42,11 +52,13 @@ export class Batch extends OperationBuilder<Conditions & Repeatable> {
   /** Fails with a `BatchError` unless all operations succeed. */
   async execute(options: CallOptions = {}): Promise<Results> {
     checkOptions(options, ["signal"]);
-    const operations = [...this.operations];
+    this.#checkNotExecuted();
+    const { operations } = this;
     const all: PendingOperation[] = operations.map((operation) => ({
       operation,
       write: operation.op === "get" ? undefined : new WriteCertainty(this.cluster.keys, operation.idempotency_key),
     }));
+    this.#executed = true;
     try {
       for (const chunk of chunksOf(all)) await this.#run(chunk, options);
     } catch (error) {

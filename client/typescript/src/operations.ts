@@ -1,10 +1,10 @@
 import type { CallOptions, Conditions, IncrementOptions, PutOptions, Repeatable } from "./arguments.js";
 import * as args from "./arguments.js";
-import type { Cluster } from "./cluster.js";
+import type { Call, Cluster } from "./cluster.js";
 import { localProblem, OutcomeUnknownError, TrivetError } from "./errors.js";
 import { WriteCertainty } from "./idempotency.js";
 import type { Lease } from "./lease.js";
-import type { RemoteNode, Reply } from "./node.js";
+import { onAbort, type RemoteNode, type Reply } from "./node.js";
 import { decodeJson, encodeJson, Entry, type Item } from "./wire.js";
 
 const MAX_QUICK_OPERATIONS = 32;
@@ -135,7 +135,10 @@ export abstract class OperationBuilder<Extra extends Conditions> {
 export class Transaction extends OperationBuilder<Conditions> {
   protected readonly extraOptions = ["ifMatch", "ifAbsent"];
   readonly #conditions: object[] = [];
+  // Together, these three let all commits of this object apply it at most once.
+  #running: Promise<Results> | undefined;
   #keyInDoubt: string | undefined;
+  #results: Results | undefined;
 
   protected override add(operation: Operation, options: Conditions = {}): this {
     this.#checkChangeable();
@@ -168,8 +171,8 @@ export class Transaction extends OperationBuilder<Conditions> {
 
   /** The cluster may not recognize a changed transaction as a retry, and would then apply it a second time. */
   #checkChangeable(): void {
-    const rule = "You cannot change a transaction whose outcome is unknown. Commit it again, or start a new one.";
-    args.check(this.#keyInDoubt === undefined, rule);
+    const rule = "You cannot change a transaction that is committed, or may be. Start a new transaction.";
+    args.check(!this.#running && !this.#keyInDoubt && !this.#results, rule);
   }
 
   #require(condition: object): this {
@@ -179,26 +182,52 @@ export class Transaction extends OperationBuilder<Conditions> {
   }
 
   /**
-   * Fails with a `ConditionFailedError` unless all conditions hold. After an unknown outcome, you can call `commit`
-   * again. That applies the transaction at most once.
+   * Fails with a `ConditionFailedError` unless all conditions hold. A transaction applies its writes at most once, so
+   * you can always call `commit` again. That waits for the earlier call, and returns its result after a success.
+   * A transaction without writes reads again each time.
    */
   async commit(options: CallOptions & Repeatable = {}): Promise<Results> {
     args.checkOptions(options, ["idempotencyKey", "signal"]);
-    const { idempotencyKey = this.#keyInDoubt, signal } = options;
-    const operations = [...this.operations];
-    if (operations.length + this.#conditions.length === 0) return new Results([], []);
-    const writes = operations.some(({ op }) => op !== "get");
-    const write = writes ? new WriteCertainty(this.cluster.keys, idempotencyKey) : undefined;
-    this.#keyInDoubt = undefined;
+    const { idempotencyKey, signal } = options;
+    if (this.operations.length + this.#conditions.length === 0) return new Results([], []);
+    if (this.operations.every(({ op }) => op === "get")) return this.#send({ signal });
+    const deadline = performance.now() + this.cluster.timeoutMs;
+    while (this.#running) await awaitEarlierCommit(this.#running, signal);
+    if (this.#results) return this.#results;
+    const key = this.#keyInDoubt ?? idempotencyKey;
+    const isSameKey = !idempotencyKey || idempotencyKey.toLowerCase() === key?.toLowerCase();
+    args.check(isSameKey, "'idempotencyKey' must not change after an unknown outcome.");
+    const write = new WriteCertainty(this.cluster.keys, key);
     try {
-      const call = postOperations("/v1/txn", operations, this.#conditions);
-      const { items, replayed } = await this.cluster.call({ ...call, write, signal });
-      return new Results(operations, items, replayed);
+      this.#running = this.#send({ write, signal, deadline });
+      this.#results = await this.#running;
+      return this.#results;
     } catch (error) {
-      if (error instanceof OutcomeUnknownError) this.#keyInDoubt = error.idempotencyKey;
+      if (error instanceof OutcomeUnknownError) this.#keyInDoubt = write.key;
       throw error;
+    } finally {
+      this.#running = undefined;
     }
   }
+
+  async #send(call: Pick<Call<unknown>, "write" | "signal" | "deadline">): Promise<Results> {
+    const operations = [...this.operations];
+    const post = postOperations("/v1/txn", operations, this.#conditions);
+    const { items, replayed } = await this.cluster.call({ ...post, ...call });
+    return new Results(operations, items, replayed);
+  }
+}
+
+/** The earlier commit has the earlier deadline, so this wait needs no time limit. */
+async function awaitEarlierCommit(earlier: Promise<unknown>, signal: AbortSignal | undefined): Promise<void> {
+  const aborted = Promise.withResolvers<void>();
+  const stopListening = onAbort(signal ? [signal] : [], () => aborted.resolve());
+  if (!signal?.aborted) await Promise.race([earlier.catch(() => {}), aborted.promise]);
+  stopListening();
+  if (!signal?.aborted) return;
+  const detail =
+    "Outcome unknown: an earlier commit of this transaction is still running. Commit it again to find out.";
+  throw new OutcomeUnknownError(localProblem("commit-running", detail), detail, { cause: signal.reason });
 }
 
 export function postOperations(path: string, operations: Operation[], conditions?: object[]) {

@@ -31,8 +31,14 @@ class BatchBuilder(WritesWithTouch[Builder, Builder, Builder]):
     def __init__(self, transport: Transport) -> None:
         self._transport = transport
         self._operations: list[Operation] = []
+        self._executed = False
+
+    def _check_not_executed(self) -> None:
+        if self._executed:
+            raise ValueError("This batch was already executed. Create another batch.")
 
     def _submit(self, operation: Operation) -> Builder:
+        self._check_not_executed()
         self._operations.append(operation)
         return cast(Builder, self)
 
@@ -40,7 +46,8 @@ class BatchBuilder(WritesWithTouch[Builder, Builder, Builder]):
         return self._submit(Operation("get", key))
 
     async def _execute(self) -> Results:
-        operations = self._operations.copy()
+        self._check_not_executed()
+        self._executed, operations = True, self._operations
         results = Results(operations, await _Rounds(self._transport, operations).run())
         errors = {index: result for index, result in enumerate(results) if isinstance(result, TrivetError)}
         if errors:

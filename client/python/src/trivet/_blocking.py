@@ -58,7 +58,8 @@ class Transaction(TransactionBuilder["Transaction"]):
     def commit(self, *, idempotency_key: str | None = None) -> Results:
         """Runs the transaction. Raises a `ConditionFailedError` if a condition does not hold.
 
-        After an unknown outcome, you can call `commit` again. That applies the transaction at most once.
+        A transaction applies its writes at most once, so you can always call `commit` again. That waits for the earlier
+        call, and returns its result after a success. A transaction without writes reads again each time.
         """
         return run(self._commit(idempotency_key))
 

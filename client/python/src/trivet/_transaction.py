@@ -1,7 +1,9 @@
+import threading
+import time
 from typing import Any, Protocol, TypeVar, cast
 
 from ._certainty import Certainty, check_idempotency_key
-from ._errors import NotDoneError
+from ._errors import NotDoneError, OutcomeUnknownError
 from ._operations import Operation, Writes, check_etag
 from ._results import LOST, Results
 from ._runtime import Response
@@ -22,14 +24,15 @@ class TransactionBuilder(Writes[Builder, Builder, Builder]):
         self._transport = transport
         self._conditions: list[Json] = []
         self._operations: list[Operation] = []
+        # Together, these three let all commits of this object apply it at most once.
+        self._committing = threading.Lock()
         self._key_in_doubt: str | None = None
+        self._results: Results | None = None
 
     def _check_changeable(self) -> None:
         # The cluster may not recognize a changed transaction as a retry, and would then apply it a second time.
-        if self._key_in_doubt:
-            raise ValueError(
-                "You cannot change a transaction whose outcome is unknown. Commit it again, or start a new one."
-            )
+        if self._committing.locked() or self._key_in_doubt or self._results is not None:
+            raise ValueError("You cannot change a transaction that is committed, or may be. Start a new transaction.")
 
     def _require(self, **condition: object) -> Builder:
         self._check_changeable()
@@ -67,9 +70,38 @@ class TransactionBuilder(Writes[Builder, Builder, Builder]):
         return cast(Builder, self._submit(Operation("get", key)))
 
     async def _commit(self, idempotency_key: str | None) -> Results:
-        operations = self._operations.copy()
-        if not operations and not self._conditions:
+        if not self._operations and not self._conditions:
             raise ValueError("A transaction needs a condition or an operation.")
+        if all(operation.name == "get" for operation in self._operations):
+            return await self._send(Certainty(writes=False), self._transport.timeout)
+        deadline = time.monotonic() + self._transport.timeout
+        # A blocking wait would stop an event loop.
+        while not self._committing.acquire(blocking=False):
+            if time.monotonic() >= deadline:
+                message = "An earlier commit of this transaction is still running. Commit it again to find out."
+                raise OutcomeUnknownError(message, "commit-running")
+            await self._transport.runtime.wait(self._transport.runtime.flag(), 0.01)
+        try:
+            if self._results is None:
+                await self._write(check_idempotency_key(idempotency_key), deadline - time.monotonic())
+            return cast(Results, self._results)
+        finally:
+            self._committing.release()
+
+    async def _write(self, callers_key: str | None, timeout: float) -> None:
+        if callers_key and self._key_in_doubt and callers_key.lower() != self._key_in_doubt.lower():
+            raise ValueError("idempotency_key must not change after an unknown outcome.")
+        certainty = Certainty(True, self._key_in_doubt or callers_key).with_key(self._transport.clock.new_key())
+        try:
+            self._results = await self._send(certainty, timeout)
+        except BaseException as error:
+            # A cancellation or a KeyboardInterrupt leaves the outcome unknown too.
+            if not isinstance(error, NotDoneError):
+                self._key_in_doubt = certainty.key
+            raise
+
+    async def _send(self, certainty: Certainty, timeout: float) -> Results:
+        operations = self._operations.copy()
 
         def decode(response: Response) -> Results:
             answer = response.json()
@@ -78,24 +110,14 @@ class TransactionBuilder(Writes[Builder, Builder, Builder]):
             return Results(operations, results, answer["replayed"])
 
         body = to_json({"conditions": self._conditions, "operations": [operation.encode() for operation in operations]})
-        request = Request("POST", "/v1/txn", body=body)
-        if any(operation.name != "get" for operation in operations):
-            key = check_idempotency_key(idempotency_key) or self._key_in_doubt
-            request.certainty = Certainty(True, key).with_key(self._transport.clock.new_key())
-        self._key_in_doubt = None
-        try:
-            return await self._transport.call(request, decode)
-        except BaseException as error:
-            # A cancellation or a KeyboardInterrupt leaves the outcome unknown too.
-            if not isinstance(error, NotDoneError):
-                self._key_in_doubt = request.certainty.key
-            raise
+        return await self._transport.call(Request("POST", "/v1/txn", body=body, certainty=certainty), decode, timeout)
 
 
 class AsyncTransaction(TransactionBuilder["AsyncTransaction"]):
     async def commit(self, *, idempotency_key: str | None = None) -> Results:
         """Runs the transaction. Raises a `ConditionFailedError` if a condition does not hold.
 
-        After an unknown outcome, you can call `commit` again. That applies the transaction at most once.
+        A transaction applies its writes at most once, so you can always call `commit` again. That waits for the earlier
+        call, and returns its result after a success. A transaction without writes reads again each time.
         """
         return await self._commit(idempotency_key)

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects conditions and operations on up to 128 keys. If all conditions hold, all operations take effect at one
+ * Collects conditions and operations on several keys. If all conditions hold, all operations take effect at one
  * moment. Otherwise nothing changes. Conditions and gets see the state before the writes.
  *
  * <p>Each key can have one get and one write. Nothing is sent or locked before {@link #commit()}. Use a transaction
@@ -125,8 +125,8 @@ public final class BlockingTransaction {
     /**
      * Runs the transaction, with the three outcomes of a single write.
      *
-     * <p>After an {@code OutcomeUnknownException}, you can call {@code commit} again, until 30 s after the first call.
-     * That applies the transaction at most once. After any other outcome, a further call runs the transaction again.
+     * <p>A transaction applies its writes at most once, so you can always call {@code commit} again. That waits for the
+     * earlier call, and returns its result after a success. A transaction without writes reads again each time.
      *
      * @throws ConditionFailedException if a condition does not hold
      */

@@ -101,20 +101,6 @@ class TransactionRetryTest extends ScriptedClientFixture {
     }
 
     @Test
-    void commitsAgainWithTheSameKeyUntilTheOutcomeIsKnown() {
-        ScriptedNode node = node(DISCONNECT, TOO_OLD, results(true, UNKNOWN, DELETED, DELETED));
-        Transaction transaction = transaction(node);
-        assertThrows(OutcomeUnknownException.class, transaction.commit()::await);
-        assertThrows(IllegalStateException.class, () -> transaction.delete("another"));
-
-        transaction.commit().await();
-        assertEquals(1, node.distinct(HEADER).size());
-
-        transaction.commit().await();
-        assertEquals(2, node.distinct(HEADER).size());
-    }
-
-    @Test
     void anUnknownOutcomeLeavesOutTheVerdictOnOneAttempt() {
         JsonObject refusal = ScriptedNode.problemJson(503, "unavailable")
                 .put("detail", "No quorum. Nothing was changed by this request. Retry it.");

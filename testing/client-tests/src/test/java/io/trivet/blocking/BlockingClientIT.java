@@ -37,6 +37,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -189,16 +190,30 @@ class BlockingClientIT {
     }
 
     @Test
+    void aCommitAfterTheTimeoutOfAFutureCountsOnce() {
+        for (int millis = 0; millis < 20; millis++) {
+            BlockingTransaction transaction = trivet.transaction().increment("sum", 1);
+            transaction
+                    .commitAsync()
+                    .orTimeout(millis, TimeUnit.MILLISECONDS)
+                    .exceptionallyCompose(timeout -> transaction.commitAsync())
+                    .join();
+        }
+        assertEquals("20", trivet.get("sum").orElseThrow().text());
+    }
+
+    @Test
     void aTransactionWritesOnlyWhileTheLockIsHeld() {
         Order order = new Order("Zoë", Instant.EPOCH);
         Lease lease = trivet.lock("shop", LONG).acquire();
         BlockingTransaction sale =
                 trivet.transaction().ifHeld(lease).putJson("order", order).increment("sold", 1);
         assertEquals(1, sale.commit().sum("sold"));
-        assertEquals(2, sale.commitAsync().join().sum("sold"));
+        assertEquals(1, sale.commitAsync().join().sum("sold"));
         lease.close();
 
-        ConditionFailedException late = assertThrows(ConditionFailedException.class, sale::commit);
+        BlockingTransaction next = trivet.transaction().ifHeld(lease).increment("sold", 1);
+        ConditionFailedException late = assertThrows(ConditionFailedException.class, next::commit);
         assertEquals("locks/shop", late.condition().orElseThrow().key());
         Map<String, KeyValue> state = trivet.getAll(List.of("order", "sold"));
         assertEquals(order, trivet.parseJson(state.get("order"), Order.class));

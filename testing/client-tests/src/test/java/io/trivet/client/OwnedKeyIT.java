@@ -10,7 +10,6 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -39,32 +38,16 @@ class OwnedKeyIT extends LockFixture {
     }
 
     @Test
-    void aLostResponseNeitherRefusesTheOwnerNorRepeatsAnUpdate() {
-        try (FaultyProxy proxy = new FaultyProxy(cluster.vertx(), cluster.url("w1"))) {
-            TrivetClient unlucky = newClient(proxy.clientOptions());
-            AtomicBoolean drop = new AtomicBoolean(true);
-            proxy.dropsResponse = line -> !line.startsWith("GET") && drop.getAndSet(false);
-            unlucky.putOwned("a", "up", MINUTE).await().release().await();
-            assertEquals(Optional.empty(), client.get("a").await());
-
-            Future<Long> update = unlucky.update("n", Long.class, old -> {
-                drop.set(old.isEmpty());
-                return old.orElse(0L) + 1;
-            });
-            assertEquals(1, update.await());
-        }
-    }
-
-    @Test
     void anOwnerNeverHarmsItsSuccessor() {
         Lease renewing = client.putOwned("a", "first", BRIEF).await();
         Lease unaware = client.putOwned("b", "first", Duration.ofHours(1)).await();
         assertEquals("precondition-failed", refusal(client.putOwned("b", "second", MINUTE)));
-        Transaction asOwner = client.transaction().ifHeld(unaware).put("c", "1");
-        asOwner.commit().await();
+        client.transaction().ifHeld(unaware).put("c", "1").commit().await();
         client.transaction().put("a", "second").put("b", "second").commit().await();
 
-        assertEquals("precondition-failed", refusal(asOwner.commit()));
+        assertEquals(
+                "precondition-failed",
+                refusal(client.transaction().ifHeld(unaware).put("c", "2").commit()));
         assertTrue(lossOf(renewing).await().contains("somebody has written"));
         Future.all(renewing.release(), unaware.release()).await();
         for (String key : List.of("a", "b")) {

@@ -238,12 +238,18 @@ public final class ClusterClient implements TrivetClient {
 
     /** Commits a transaction from any view of this client, so that the blocking client can cancel a single commit. */
     public Future<TransactionResult> commit(Transaction transaction, WriteOptions options) {
-        TransactionBuilder builder = (TransactionBuilder) transaction;
-        TransactionCall commit = builder.toCall(options);
-        return call("transaction", commit.request(), options.getTimeout()).recover(failure -> {
-            builder.onCommitFailed(failure);
-            return Future.failedFuture(commit.explain(failure));
-        });
+        return ((TransactionBuilder) transaction).commit(this, options);
+    }
+
+    Future<TransactionResult> send(TransactionCall commit, Duration timeout) {
+        return call("transaction", commit.request(), timeout)
+                .recover(failure -> Future.failedFuture(commit.explain(failure)));
+    }
+
+    void onCancelled(Runnable listener) {
+        if (cancelled != null) {
+            cancelled.onSuccess(reason -> listener.run());
+        }
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.trivet.client.impl;
 
-import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.TransactionResult;
 import io.trivet.api.WriteOptions;
 import io.trivet.client.Lease;
@@ -21,9 +20,7 @@ final class TransactionBuilder implements Transaction {
     private final ClusterClient client;
     private final List<JsonObject> conditions = new ArrayList<>();
     private final List<JsonObject> operations = new ArrayList<>();
-
-    /** The idempotency key of the last commit if its outcome is unknown, or else null. An event loop sets it. */
-    private volatile UUID keyInDoubt;
+    private final TransactionCommits commits = new TransactionCommits();
 
     TransactionBuilder(ClusterClient client) {
         this.client = client;
@@ -72,12 +69,8 @@ final class TransactionBuilder implements Transaction {
         return add(conditions, JsonObject.of("key", OperationJson.checked(key), test, expected));
     }
 
-    /** The cluster may not recognize a changed transaction as a retry, and would then apply it a second time. */
     private Transaction add(List<JsonObject> steps, JsonObject step) {
-        if (keyInDoubt != null) {
-            throw new IllegalStateException(
-                    "You cannot change a transaction whose outcome is unknown. Commit it again, or start a new one.");
-        }
+        commits.requireChangeable();
         steps.add(step);
         return this;
     }
@@ -128,20 +121,17 @@ final class TransactionBuilder implements Transaction {
 
     @Override
     public Future<TransactionResult> commit(WriteOptions options) {
-        return client.commit(this, options);
+        return commit(client, options);
     }
 
-    TransactionCall toCall(WriteOptions options) {
+    /** @param caller the view of the client through which this commit can be cancelled */
+    Future<TransactionResult> commit(ClusterClient caller, WriteOptions options) {
         OptionsCheck.requireApplicable("commit", options);
         requireAvailable(options);
-        UUID key = options.getIdempotencyKey() != null ? options.getIdempotencyKey() : keyInDoubt;
-        keyInDoubt = null;
-        return new TransactionCall(List.copyOf(conditions), List.copyOf(operations), key);
-    }
-
-    void onCommitFailed(Throwable failure) {
-        if (failure instanceof OutcomeUnknownException unknown) {
-            keyInDoubt = unknown.idempotencyKey().orElse(null);
-        }
+        TransactionCall call =
+                new TransactionCall(List.copyOf(conditions), List.copyOf(operations), options.getIdempotencyKey());
+        return call.isWrite()
+                ? commits.run(caller, call, caller.dispatcher.deadline(options.getTimeout()))
+                : caller.send(call, options.getTimeout());
     }
 }

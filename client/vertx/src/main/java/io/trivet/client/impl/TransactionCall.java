@@ -38,6 +38,10 @@ record TransactionCall(List<JsonObject> conditions, List<JsonObject> operations,
         return request;
     }
 
+    boolean isWrite() {
+        return smallestWrittenKey().isPresent();
+    }
+
     /** The leader of this key decides the transaction. */
     private Optional<String> smallestWrittenKey() {
         return operations.stream()

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** Rejects invalid options with a message that names the option. No message repeats a value that could be secret. */
 public final class OptionsCheck {
-    private static final Duration MIN_TIMEOUT = Duration.ofMillis(100);
+    public static final Duration MIN_TIMEOUT = Duration.ofMillis(100);
     private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
     private OptionsCheck() {}
