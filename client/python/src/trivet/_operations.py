@@ -79,8 +79,10 @@ class Operation:
                 return await transport.call(request, _write_result_of)
             case "increment":
                 return await transport.call(request, lambda response: int(response.data))
+            case "touch":
+                return bool(await transport.call_unless_absent(request, _write_result_of))
             case _:
-                return await transport.call_unless_absent(request, lambda response: True) or False
+                return bool(await transport.call_unless_absent(request, _is_deleted))
 
 
 class Writes(ABC, Generic[Put, Existed, Sum]):
@@ -194,6 +196,12 @@ def conditions(if_match: str | EllipsisType = ..., if_absent: bool = False) -> d
     if if_absent:
         raise ValueError("if_match and if_absent cannot both hold.")
     return {"if_match": check_etag(if_match)}
+
+
+def _is_deleted(response: Response) -> bool:
+    if response.status != 204:
+        raise ValueError("This is not the answer of a node, but perhaps the login page of a proxy.")
+    return True
 
 
 def _write_result_of(response: Response) -> WriteResult:

@@ -1,12 +1,14 @@
 package io.trivet.blocking;
 
 import io.trivet.api.NotDoneException;
+import io.trivet.api.OutcomeUnknownException;
 import io.trivet.client.TrivetClientOptions;
 import io.trivet.client.impl.ClusterClient;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class BlockingRuntime {
     private static final System.Logger LOG = System.getLogger(Trivet.class.getName());
     private static final long CLOSE_SECONDS = 10;
+    private static final String CANCELLED = "The call was cancelled.";
 
     private final Vertx vertx;
     private final ClusterClient client;
@@ -72,6 +75,22 @@ final class BlockingRuntime {
 
     /** Waits for the start of a watch. An interrupt ends the wait, and closes the watch as soon as it has started. */
     <T> T open(String operation, String subject, Future<T> opening, Consumer<T> close) {
+        return open(operation, subject, opening, close, () -> new NotDoneException("cancelled", CANCELLED));
+    }
+
+    /** Like {@link #open}, for a call that writes a key. That write goes on after an interrupt. */
+    <T> T own(String operation, String key, Future<T> writing, Consumer<T> release) {
+        String message = CANCELLED + " The key may exist for a moment, but nobody renews it.";
+        return open(
+                operation,
+                key,
+                writing,
+                release,
+                () -> new OutcomeUnknownException("cancelled", message, Map.of(), null));
+    }
+
+    private <T> T open(
+            String operation, String subject, Future<T> opening, Consumer<T> close, Supplier<Throwable> interrupted) {
         Promise<T> result = Promise.promise();
         opening.onComplete(
                 opened -> {
@@ -80,8 +99,8 @@ final class BlockingRuntime {
                     }
                 },
                 result::tryFail);
-        Runnable cancel = () -> result.tryFail(new NotDoneException("cancelled", "The call was cancelled."));
-        return track(operation, subject, result.future(), cancel).await();
+        return track(operation, subject, result.future(), () -> result.tryFail(interrupted.get()))
+                .await();
     }
 
     CallObserver observer() {

@@ -74,7 +74,8 @@ public final class WriteCertainty {
     }
 
     public TrivetException toFailure(Problem problem) {
-        if (!inDoubt || problem.isLeaderDecision()) {
+        // Without a key, the leader's answer says nothing about the other attempts.
+        if (!inDoubt || keyed && problem.isLeaderDecision()) {
             return problem.toNotDone();
         }
         String advice = keyed
