@@ -84,8 +84,23 @@ export function ttlField(ttlMs: number | undefined): string | undefined {
   return ttlMs === undefined ? undefined : `${checkRange("ttlMs", ttlMs, 1)}ms`;
 }
 
+/** TypeScript's library lacks the types for the source text of JSON. */
+const { rawJSON } = JSON as unknown as { rawJSON(text: string): unknown };
+
+/** Many programs define `BigInt.prototype.toJSON`, which has already turned `value` into a string. */
+function writeBigint(this: Record<string, unknown>, name: string, value: unknown): unknown {
+  return typeof this[name] === "bigint" ? rawJSON(String(this[name])) : value;
+}
+
+/** Like `JSON.parse`, but returns a bigint for each whole number that a number could round. */
+export function parseExactly<T>(json: string): T {
+  return JSON.parse(json, (_name, value, { source = "" }: { source?: string } = {}) =>
+    /^-?\d+$/.test(source) && !Number.isSafeInteger(value) ? BigInt(source) : value,
+  );
+}
+
 export function toJson(value: unknown): string {
-  const json: string | undefined = JSON.stringify(value);
+  const json: string | undefined = JSON.stringify(value, writeBigint);
   check(json !== undefined, `A value of the type ${typeof value} cannot be stored as JSON.`);
   return json;
 }

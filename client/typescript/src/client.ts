@@ -92,6 +92,7 @@ export class Trivet extends Reader implements AsyncDisposable {
   /**
    * Replaces a JSON value with the result of `change`, and returns that result. After a conflict, `change` runs again.
    * If conflicts last for the whole timeout, the call fails with a `ConditionFailedError`.
+   * Whole numbers from 2^53 on come as bigints, so that they keep all their digits.
    */
   async update<T>(key: string, change: (old?: T) => T | Promise<T>, options: UpdateOptions = {}): Promise<T> {
     args.checkOptions(options, ["ttlMs", "signal"]);
@@ -101,7 +102,7 @@ export class Trivet extends Reader implements AsyncDisposable {
     for (let conflicts = 0; ; conflicts++) {
       const old = await this.get(key, { signal });
       args.check(hasTtl || !old?.expiresAt, `'${key}' expires, so its update needs 'ttlMs'. Nothing was changed.`);
-      const value = await change(old?.json<T>());
+      const value = await change(old && args.parseExactly<T>(old.text()));
       const contentType = old?.contentType ?? "application/json";
       const transaction = this.transaction().putJson(key, value, { ttlMs, contentType });
       // A new expiry changes only the version. The version alone is not enough, because it restarts after a delete.
