@@ -3,17 +3,13 @@
 import asyncio
 import contextlib
 import inspect
-import json
-import os
 import threading
 import time
 from collections.abc import Awaitable, Callable, Iterator
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any, cast
 from uuid import uuid4
 
 import pytest
-import urllib3
 
 from trivet import (
     AsyncBatch,
@@ -73,72 +69,9 @@ def await_that(condition: Callable[[], object]) -> None:
         time.sleep(0.01)
 
 
-class Proxy(ThreadingHTTPServer):
-    """Forwards requests to a real node, and can replace the node's answers.
-
-    Each successful answer takes one fault: None drops the connection, and a number sends that status.
-    A dictionary is sent as a problem. The proxy's URL has a path, which it removes.
-    """
-
-    def __init__(self, node: str) -> None:
-        super().__init__(("127.0.0.1", 0), _Forwarder)
-        self.node = node
-        self.url = f"http://127.0.0.1:{self.server_port}/store"
-        self.faults: Iterator[int | dict[str, Any] | None] = iter([])
-        self.headers: dict[str, str] = {}
-        self.forgets_watch_ids = False
-        self.ends_streams = False
-
-
-class _Forwarder(BaseHTTPRequestHandler):
-    server: Proxy
-    protocol_version = "HTTP/1.1"
-
-    def forward(self) -> None:
-        self.close_connection = True
-        body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        path = self.path.split("&since=")[0] if self.server.forgets_watch_ids else self.path
-        if not path.startswith("/store/"):
-            return self.refuse({"type": "malformed-parameter", "status": 400})
-        self.server.headers = dict(self.headers)
-        pools = urllib3.PoolManager(ca_certs=os.environ.get("TRIVET_CACERT"), timeout=30, retries=False)
-        url, headers = self.server.node + path.removeprefix("/store"), dict(self.headers)
-        answer = pools.request(self.command, url, body=body or None, headers=headers, preload_content=False)
-        with contextlib.closing(answer), contextlib.suppress(ConnectionError):
-            status = next(self.server.faults, answer.status) if answer.status < 300 else answer.status
-            if status == answer.status:
-                self.relay(answer)
-            elif isinstance(status, dict):
-                self.refuse(status)
-            elif status:
-                self.send_error(status)
-
-    def refuse(self, problem: dict[str, Any]) -> None:
-        self.send_response_only(problem["status"])
-        self.end_headers()
-        self.wfile.write(json.dumps(problem | {"type": f"urn:trivet:problem:{problem['type']}"}).encode())
-
-    def relay(self, answer: urllib3.BaseHTTPResponse) -> None:
-        self.send_response_only(answer.status)
-        for name, value in [*answer.headers.items(), ("Connection", "close")]:
-            self.send_header(name, value)
-        self.end_headers()
-        if not answer.chunked:
-            self.wfile.write(answer.data)
-            return
-        for chunk in answer.stream():
-            if self.server.ends_streams:
-                self.server.ends_streams = False
-                return
-            self.wfile.write(b"%x\r\n%b\r\n" % (len(chunk), chunk))
-        self.wfile.write(b"0\r\n\r\n")
-
-    do_GET = do_PUT = do_POST = do_DELETE = forward
-
-
 @pytest.fixture(autouse=True)
 def patient_attempts(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Otherwise a slow machine causes retries, which put a write in doubt or use up a proxy's fault."""
+    """Otherwise a slow machine causes retries, which put a write in doubt."""
     retry = Transport.retry
 
     def retry_patiently(transport: Transport, request: Request, *arguments: Any) -> Any:
@@ -178,17 +111,3 @@ def other() -> Iterator[Trivet]:
 def key() -> str:
     """An unused key, which also serves as a prefix."""
     return f"python-tests/{uuid4()}/"
-
-
-@pytest.fixture
-def proxy(other: Trivet) -> Iterator[Proxy]:
-    with Proxy(other.urls[0]) as server:
-        threading.Thread(target=server.serve_forever, args=[0.01]).start()
-        yield server
-        server.shutdown()
-
-
-@pytest.fixture
-def proxied(connect: Connect, proxy: Proxy) -> Iterator[Trivet]:
-    with connect(proxy.url, timeout=25) as client:
-        yield client

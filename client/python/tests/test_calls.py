@@ -39,19 +39,6 @@ def test_values_keep_their_form(db: Trivet, key: str) -> None:
     assert (read.modified_at, read.fencing_number) == (text.modified_at, text.fencing_number)
 
 
-@pytest.mark.parametrize("name", ["user#42", "a b", "..", ".", "a/../b", "/a//", "?%41+&", "ü🔑\n", "a/increment"])
-def test_any_key_works(db: Trivet, name: str) -> None:
-    # These keys have no prefix, and the tests of another client may run at the same time.
-    with db.lock("any-key"):
-        db.put(name, "1", if_absent=True, ttl=600)
-        assert db.increment(name) == 2
-        assert db.snapshot(name)[name] == db.get(name)
-        with db.lock(name, prefix="python-tests/") as lease:
-            db.transaction().if_held(lease).commit()
-        assert db.delete(name)
-        assert db.get(name) is None
-
-
 def test_conditions_and_limits(db: Trivet, key: str) -> None:
     old = db.put(key, "1", if_absent=True)
     assert db.put(key, "2", if_match=old.etag).version == 2

@@ -15,7 +15,7 @@ from aiohttp.test_utils import RawTestServer
 from test_asyncio import cancel, in_loop
 
 import trivet
-from trivet import AsyncTrivet, NotDoneError
+from trivet import AsyncTrivet, DiskFullError, NotDoneError
 from trivet._asyncio import AsyncioRuntime
 from trivet._runtime import Attempt
 from trivet._transport import Request
@@ -93,18 +93,20 @@ async def test_a_cancelled_waiter_leaves_the_queue_despite_a_paused_node() -> No
 
 
 @in_loop
-async def test_an_owned_key_that_is_confirmed_too_late_is_removed() -> None:
+async def test_each_call_asks_for_its_token_and_headers_and_names_a_full_quota() -> None:
     async def answer(request: web.BaseRequest) -> web.StreamResponse:
-        requests.append((request.method, request.headers.get("If-Match")))
-        await asyncio.sleep(0.8 if request.method == "PUT" else 0)
-        return web.Response(status=201, headers={"ETag": "mine", "Trivet-Fencing-Number": "1"})
+        quota = request.headers["Authorization"] + request.headers["traceparent"]
+        return web.json_response({"type": "urn:trivet:problem:disk-full", "quota": quota}, status=507)
 
-    requests: list[tuple[str, str | None]] = []
-    async with node(answer) as url, AsyncTrivet(url) as db:
+    tokens = ["b", "a"]
+    async with node(answer) as url, AsyncTrivet(url, token=tokens.pop, headers=lambda: {"traceparent": "!"}) as db:
+        for quota in ("Bearer a!", "Bearer b!"):
+            with pytest.raises(DiskFullError) as full:
+                await db.put("a", "")
+            assert full.value.quota == quota
         with pytest.raises(NotDoneError) as caught:
-            await db.put_owned("a", "", lease=1)
-    assert caught.value.type == "lease-expired"
-    assert ("DELETE", "mine") in requests
+            await db.put("a", "")
+    assert (caught.value.type, type(caught.value.__cause__)) == ("no-token", IndexError)
 
 
 @in_loop

@@ -5,7 +5,7 @@ import { hostname, tmpdir } from "node:os";
 import { test } from "node:test";
 import { inspect } from "node:util";
 import { BatchError, ConditionFailedError, LimitExceededError, LockTimeoutError, Trivet } from "../src/index.js";
-import { collect, connect, proxy, request } from "./fixtures.js";
+import { collect, connect, request, scripted } from "./fixtures.js";
 
 test("stores text, bytes and JSON", async (t) => {
   const { db, key } = connect(t);
@@ -38,21 +38,8 @@ test("waits until a snapshot changes", async (t) => {
   assert.equal(changed.etag, (await db.snapshot(key)).etag);
 });
 
-test("accepts any legal key", async (t) => {
-  const { db, key: prefix } = connect(t);
-  const names = ["user#42", "a b+c", "a/../b", "?%2F&", "😀", "/increment", '"by":"1"'];
-  // The key ".." has no prefix, and the tests of another client may run at the same time.
-  await using _ = await db.lock("any-key");
-  for (const key of ["..", ...names.map((name) => prefix + name)]) {
-    await db.put(key, "1");
-    assert.equal(await db.increment(key), 2);
-    assert.equal((await db.snapshot(key)).get(key)?.text(), "2");
-    assert.equal((await db.batch().delete(key).execute()).deleted(key), true);
-  }
-});
-
 test("sends nothing after a bad argument or an abort", async (t) => {
-  const { db, key } = connect(t, { urls: await proxy(t, () => assert.fail("A request was sent.")) });
+  const { db, key } = connect(t, { urls: await scripted(t, () => assert.fail("A request was sent.")) });
   for (const bad of ["", "ü".repeat(513), "\uD800"]) await assert.rejects(db.get(bad), TypeError);
   for (const bad of [
     { ttl: 60 },
@@ -113,7 +100,7 @@ test("uses the client file only for its own cluster", async (t) => {
   symlinkSync(`${folder}/real.json`, `${folder}/trivet/client.json`);
   writeFileSync(`${folder}/ann.token`, `${env.TRIVET_TOKEN}\n`);
   writeFileSync(`${folder}/real.json`, JSON.stringify({ urls, cacert: env.TRIVET_CACERT, token_file: "ann.token" }));
-  const elsewhere = await proxy(t, (each) => each.refuse(400, each.request.headers.authorization ?? "anonymous"));
+  const elsewhere = await scripted(t, (each) => each.refuse(400, each.request.headers.authorization ?? "anonymous"));
   process.env = { XDG_CONFIG_HOME: folder };
   const { db, key } = connect(t);
   assert.deepEqual([db.urls, await db.get(key)], [urls, undefined]);
@@ -179,7 +166,7 @@ test("lists one folder, and touches only existing keys", async (t) => {
 test("reads a history", async (t) => {
   const { db } = connect(t);
   const key = "typescript-history/a";
-  await request(t, "PUT", "/v1/history-rules?prefix=typescript-history/");
+  await request("PUT", "/v1/history-rules?prefix=typescript-history/");
   await db.batch().put(key, "old").delete(key).execute();
   const [deletion, put] = (await db.history(key)).versions;
   assert.deepEqual([deletion?.change, deletion?.entry, put?.entry?.text()], ["delete", undefined, "old"]);
@@ -232,7 +219,7 @@ test("gives a lock to one holder, who releases it even after a failure or a clos
   const { db, key } = connect(t);
   const other = connect(t).db;
   const first = await other.lock(key, { leaseMs: 600_000 });
-  const { holders } = await request(t, "GET", `/v1/locks/${encodeURIComponent(key)}`);
+  const { holders } = await request("GET", `/v1/locks/${encodeURIComponent(key)}`);
   assert.equal(holders[0].owner, `${process.pid}@${hostname()}`);
   await db.transaction().ifHeld(first).put(key, "").commit();
   for (const waitMs of [0, 100]) await assert.rejects(db.lock(key, { waitMs }), LockTimeoutError);

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import http from "node:http";
 import https from "node:https";
 import type { AddressInfo } from "node:net";
+import { text } from "node:stream/consumers";
 import { mock, type TestContext } from "node:test";
 import { Trivet, type TrivetOptions } from "../src/index.js";
 
@@ -25,45 +26,26 @@ export async function collect<T>(items: AsyncIterable<T>): Promise<T[]> {
 }
 
 /** Sends a request for which the client has no call. */
-export async function request(t: TestContext, method: string, path: string): Promise<any> {
-  const { TRIVET_TOKEN } = process.env;
-  const url = await proxy(t, (exchange) => exchange.forward());
+export async function request(method: string, path: string): Promise<any> {
+  const { TRIVET_URL = "http://127.0.0.1:8000", TRIVET_TOKEN, TRIVET_CACERT } = process.env;
+  const url = TRIVET_URL.split(",")[0] + path;
   const headers = TRIVET_TOKEN ? { authorization: `Bearer ${TRIVET_TOKEN}` } : {};
-  const response = await fetch(url + path, { method, headers });
-  if (!response.ok) throw new Error(await response.text());
-  return response.json();
+  const options = { method, headers, ca: TRIVET_CACERT && readFileSync(TRIVET_CACERT) };
+  const [response] = await once((url.startsWith("https") ? https : http).request(url, options).end(), "response");
+  const body = await text(response);
+  if (response.statusCode >= 300) throw new Error(body);
+  return JSON.parse(body);
 }
 
-/** One request at a proxy. */
+/** One request at a scripted node. */
 export class Exchange {
   constructor(
     readonly request: http.IncomingMessage,
     readonly response: http.ServerResponse,
   ) {}
 
-  /** Passes the request to the cluster, and by default the answer to the client. */
-  forward(onAnswer = (answer: http.IncomingMessage) => this.reply(answer)): void {
-    const { TRIVET_URL = "http://127.0.0.1:8000", TRIVET_CACERT } = process.env;
-    const url = TRIVET_URL.split(",")[0]!;
-    const { method, headers } = this.request;
-    // A slow node must not give up either.
-    const path = this.request.url!.replace(/timeout=\d+ms/, "timeout=20s");
-    const options = { method, path, headers, ca: TRIVET_CACERT && readFileSync(TRIVET_CACERT) };
-    const upstream = (url.startsWith("https") ? https : http).request(url, options, onAnswer);
-    this.response.on("close", () => upstream.destroy());
-    this.request.pipe(upstream).on("error", () => this.response.destroy());
-  }
-
   get timeoutMs(): number {
     return Number(/timeout=(\d+)ms/.exec(this.request.url!)?.[1]);
-  }
-
-  reply(answer: http.IncomingMessage): void {
-    answer.pipe(this.response.writeHead(answer.statusCode!, answer.headers));
-  }
-
-  loseAnswer(): void {
-    this.forward(() => this.response.destroy());
   }
 
   refuse(status: number, type: string, fields: object = {}): void {
@@ -71,13 +53,13 @@ export class Exchange {
   }
 }
 
-/** Returns the URL of a proxy for the cluster. It counts the requests from 1, and leaves out health checks. */
-export async function proxy(t: TestContext, handle: (exchange: Exchange, count: number) => void): Promise<string> {
+/** Returns the URL of a node that follows a script. It counts the requests from 1, and leaves out health checks. */
+export async function scripted(t: TestContext, handle: (exchange: Exchange, count: number) => void): Promise<string> {
   let count = 0;
   const server = http.createServer((request, response) => {
-    // The proxy's URL has a path, as if several services shared the host.
-    request.url = /^\/store(\/.*)/.exec(request.url!)?.[1] ?? "/outside-the-proxy";
-    if (request.url === "/health/ready") response.end();
+    // The URL has a path, as if several services shared the host.
+    if (!request.url!.startsWith("/store/")) response.writeHead(404).end();
+    else if (request.url === "/store/health/ready") response.end();
     else handle(new Exchange(request, response), ++count);
   });
   return `${await listen(t, server)}/store`;

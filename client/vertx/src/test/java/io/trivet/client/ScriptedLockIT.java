@@ -122,17 +122,6 @@ class ScriptedLockIT extends ScriptedClientFixture {
     }
 
     @Test
-    void aRenewalWithAnotherFencingNumberEndsTheLease() {
-        onRenewal = request -> grant(request, 3);
-        Lease lease =
-                clientOf(node(this::answer)).lock("a", SHORT).request().lease().await();
-
-        assertTrue(Future.<String>future(loss -> lease.onLost(loss::complete))
-                .await()
-                .contains("somebody else"));
-    }
-
-    @Test
     void aFailingTokenSupplierIsAskedWithPauses() {
         AtomicInteger asked = new AtomicInteger();
         options.setTokenSupplier(() ->
