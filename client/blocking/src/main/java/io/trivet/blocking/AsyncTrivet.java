@@ -52,7 +52,7 @@ public final class AsyncTrivet {
         return calls.versions(key, options).toFuture();
     }
 
-    /** Reads up to 128 keys at one moment. The map has the keys that exist, in the given order. */
+    /** Reads the keys in one transaction. The map has the keys that exist, in the given order. */
     public CompletableFuture<Map<String, KeyValue>> getAll(Collection<String> keys) {
         return calls.getAll(keys).toFuture();
     }
@@ -157,7 +157,7 @@ public final class AsyncTrivet {
         return map(updateAll(List.of(key), type, KeyUpdate.ofOne(key, change)), values -> values.get(key));
     }
 
-    /** Updates up to 128 keys at one moment. The function changes a map of those that exist. */
+    /** Updates the keys in one transaction. The function changes a map of those that exist. */
     public <T> CompletableFuture<Map<String, T>> updateAll(
             Collection<String> keys, Class<T> type, Consumer<Map<String, T>> change) {
         return updateAll(keys, new JsonType<>(type), change);

@@ -85,7 +85,7 @@ public final class Trivet implements AutoCloseable {
         return calls.versions(key, options).await();
     }
 
-    /** Reads up to 128 keys at one moment. The map has the keys that exist, in the given order. */
+    /** Reads the keys in one transaction. The map has the keys that exist, in the given order. */
     public Map<String, KeyValue> getAll(Collection<String> keys) {
         return calls.getAll(keys).await();
     }
@@ -122,7 +122,7 @@ public final class Trivet implements AutoCloseable {
      */
     public Lease putOwned(String key, String value, Duration lease) {
         var creation = runtime.client().putOwned(key, value, lease);
-        return new Lease(runtime, key, runtime.open("put-owned", key, creation, io.trivet.client.Lease::release));
+        return new Lease(runtime, key, runtime.own("put-owned", key, creation, io.trivet.client.Lease::release));
     }
 
     /**
@@ -131,7 +131,7 @@ public final class Trivet implements AutoCloseable {
      */
     public BlockingRegistration register(String key, String value, Duration lease) {
         var start = runtime.client().register(key, value, lease);
-        return new BlockingRegistration(runtime, key, runtime.open("register", key, start, Registration::release));
+        return new BlockingRegistration(runtime, key, runtime.own("register", key, start, Registration::release));
     }
 
     /** Deletes a key, and returns whether it existed. */
@@ -212,7 +212,7 @@ public final class Trivet implements AutoCloseable {
         return updateAll(List.of(key), type, KeyUpdate.ofOne(key, change)).get(key);
     }
 
-    /** Updates up to 128 keys at one moment. The function changes a map of those that exist. */
+    /** Updates the keys in one transaction. The function changes a map of those that exist. */
     public <T> Map<String, T> updateAll(Collection<String> keys, Class<T> type, Consumer<Map<String, T>> change) {
         return updateAll(keys, new JsonType<>(type), change);
     }

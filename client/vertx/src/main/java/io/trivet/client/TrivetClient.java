@@ -74,7 +74,7 @@ public interface TrivetClient {
     /** Reads all versions of a key in a causal session, or with another timeout. */
     Future<Optional<KeyVersions>> versions(String key, ReadOptions options);
 
-    /** Reads up to 128 keys at one moment. The map has the keys that exist, in the given order. */
+    /** Reads the keys in one transaction. The map has the keys that exist, in the given order. */
     Future<Map<String, KeyValue>> getAll(Collection<String> keys);
 
     /**
@@ -152,7 +152,7 @@ public interface TrivetClient {
         return updateAll(List.of(key), type, KeyUpdate.ofOne(key, change)).map(values -> values.get(key));
     }
 
-    /** Updates up to 128 keys at one moment. The function changes a map of those that exist. */
+    /** Updates the keys in one transaction. The function changes a map of those that exist. */
     <T> Future<Map<String, T>> updateAll(Collection<String> keys, Class<T> type, Consumer<Map<String, T>> change);
 
     /** Deletes a key, and returns whether it existed. */

@@ -1,5 +1,6 @@
 package io.trivet.consul;
 
+import io.trivet.api.impl.TransactionLimit;
 import io.trivet.core.FutureSequence;
 import io.trivet.core.Scheduler;
 import io.trivet.core.data.Bytes;
@@ -219,9 +220,9 @@ final class ClusterAccess {
     }
 
     static void requireOneTransaction(int keyCount) {
-        if (keyCount > TransactionRequest.MAX_KEYS) {
+        if (keyCount > TransactionLimit.MAX_KEYS) {
             throw ConsulFields.tooLarge(
-                    "It has more than " + TransactionRequest.MAX_KEYS + " keys and sessions.",
+                    "It has more than " + TransactionLimit.MAX_KEYS + " keys and sessions.",
                     "Split it, or use 'trivet delete --prefix'.");
         }
     }
@@ -229,7 +230,7 @@ final class ClusterAccess {
     private Future<TransactionOutcome.Decided> run(List<Condition> conditions, List<Item> items) {
         HttpApiSettings.Sizes sizes = keys.settings().sizes();
         int readBytes = (int) Math.min(sizes.batch(), (long) items.size() * sizes.value());
-        TransactionRequest.StoredLimit stored = TransactionEndpoint.storedLimit(sizes.value());
+        TransactionRequest.StoredLimit stored = TransactionEndpoint.storedLimit(sizes.value(), conditions, items);
         TransactionRequest request = new TransactionRequest(
                 conditions,
                 items,

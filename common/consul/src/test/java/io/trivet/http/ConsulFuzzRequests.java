@@ -77,7 +77,7 @@ final class ConsulFuzzRequests {
                         "txn",
                         "",
                         Stream.generate(this::operation)
-                                .limit(Integer.parseInt(any("1|2|3", "0|129")))
+                                .limit(Integer.parseInt(any("1|2|3", "0|501")))
                                 .toList()
                                 .toString());
         };

@@ -789,7 +789,7 @@ paths:
         see the state before the writes. A transaction without writes ignores `Idempotency-Key`. Gets of shared keys
         whose home is another site can show half a transaction of that site.
 
-        A transaction names at most 128 different keys, with at most one get and one write for each. The values of its
+        A transaction names at most 500 different keys, with at most one get and one write for each. The values of its
         puts may have 1 MiB together, and so may the values of its gets. The present values of the keys that it writes
         may have 8 MiB together.
       parameters:
@@ -2916,14 +2916,14 @@ components:
       properties:
         conditions:
           type: array
-          maxItems: 128
+          maxItems: 500
           items:
             oneOf:
               - $ref: '#/components/schemas/KeyCondition'
               - $ref: '#/components/schemas/LockCondition'
         operations:
           type: array
-          maxItems: 256
+          maxItems: 1000
           items: { $ref: '#/components/schemas/TransactionOperation' }
     KeyCondition:
       description: A key and exactly one test

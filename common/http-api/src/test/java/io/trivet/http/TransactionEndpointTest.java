@@ -273,12 +273,12 @@ class TransactionEndpointTest {
 
     @Test
     void theNumberOfKeysAndConditionsIsLimited() {
-        String conditions = repeat(128, "{'key':'k%d','version':0}");
-        String operations = repeat(128, "{'op':'get','key':'k%1$d'},{'op':'increment','key':'k%1$d'}");
+        String conditions = repeat(500, "{'key':'k%d','version':0}");
+        String operations = repeat(500, "{'op':'get','key':'k%1$d'},{'op':'increment','key':'k%1$d'}");
         send("", "").problem(400, "malformed-content");
-        assertDetail("128 different keys", send(conditions, COUNT).problem(413, "content-too-large"));
+        assertDetail("500 different keys", send(conditions, COUNT).problem(413, "content-too-large"));
         assertDetail(
-                "128 conditions",
+                "500 conditions",
                 send(conditions + ",{'key':'k0','version':0}", "").is(413));
         send(conditions, operations).is(200);
     }

@@ -100,10 +100,10 @@ class KeyUpdateIT {
 
     @Test
     void aLargeUpdateStaysWithinTheLimitOfConditions() {
-        List<String> keys = IntStream.range(0, 127).mapToObj(i -> "k" + i).toList();
+        List<String> keys = IntStream.range(0, 499).mapToObj(i -> "k" + i).toList();
         trivet.updateAll(keys, Long.class, values -> keys.forEach(key -> values.put(key, 1L)));
         trivet.updateAll(keys, Long.class, values -> values.replaceAll((key, old) -> old + 1));
-        assertEquals(Optional.of(2L), trivet.getJson("k126", Long.class));
+        assertEquals(Optional.of(2L), trivet.getJson("k498", Long.class));
     }
 
     @Test

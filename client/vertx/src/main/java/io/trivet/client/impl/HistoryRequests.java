@@ -6,6 +6,7 @@ import io.trivet.api.NotDoneException;
 import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.UndoPlan;
 import io.trivet.api.WriteOptions;
+import io.trivet.api.impl.TransactionLimit;
 import io.trivet.client.impl.call.CallDispatcher;
 import io.trivet.client.impl.call.NodeRequest;
 import io.trivet.client.impl.call.NodeResponse;
@@ -29,7 +30,6 @@ import java.util.stream.Stream;
 /** Reads histories, and plans and applies an undo. */
 record HistoryRequests(CallDispatcher dispatcher, Future<Problem> abortedBy) {
 
-    private static final int MAX_TRANSACTION_WRITES = 128;
     private static final int BATCH_WRITES = 250;
 
     Future<KeyHistory> history(String key) {
@@ -98,7 +98,7 @@ record HistoryRequests(CallDispatcher dispatcher, Future<Problem> abortedBy) {
             obstacles.add("The clocks have jumped, so the plan may lack changes, or take back too many.");
         }
         warnings.addAll(obstacles);
-        boolean atomic = steps.stream().filter(UndoPlan.Step::isWrite).count() <= MAX_TRANSACTION_WRITES;
+        boolean atomic = steps.stream().filter(UndoPlan.Step::isWrite).count() <= TransactionLimit.MAX_KEYS;
         return new UndoPlan(
                 Optional.ofNullable(to), List.copyOf(steps), atomic, List.copyOf(warnings), !obstacles.isEmpty());
     }

@@ -3,6 +3,7 @@ package io.trivet.client.impl;
 import io.trivet.api.ConditionFailedException;
 import io.trivet.api.KeyValue;
 import io.trivet.api.WriteOptions;
+import io.trivet.api.impl.TransactionLimit;
 import io.trivet.client.Transaction;
 import io.trivet.client.impl.call.CallDispatcher;
 import io.trivet.client.impl.call.OptionsCheck;
@@ -35,7 +36,6 @@ public record KeyUpdate<T>(
         Consumer<Map<String, T>> change,
         long startNanos) {
     private static final long MAX_PAUSE_MILLIS = 250;
-    private static final int MAX_CONDITIONS = 128;
 
     /** Turns the function for one key into a change of a map. */
     public static <T> Consumer<Map<String, T>> ofOne(String key, Function<Optional<T>, T> change) {
@@ -81,7 +81,7 @@ public record KeyUpdate<T>(
         // replace the ETag, because versions start again after a deletion.
         written.stream()
                 .filter(read::containsKey)
-                .limit(MAX_CONDITIONS - keys.size())
+                .limit(TransactionLimit.MAX_KEYS - keys.size())
                 .forEach(key -> transaction.ifVersion(key, read.get(key).version()));
         return transaction.commit().map(Optional.of(values)).recover(failure -> {
             long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);

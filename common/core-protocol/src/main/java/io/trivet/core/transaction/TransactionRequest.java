@@ -29,9 +29,6 @@ public record TransactionRequest(
         Optional<OperationId> id,
         RequestTimeline timeline,
         String user) {
-    /** The limit for the conditions, and for the different keys of conditions and operations together. */
-    public static final int MAX_KEYS = 128;
-
     /**
      * An intent replicates its key's present value again, so large values make a transaction expensive. Beyond either
      * limit, it ends with {@link TransactionOutcome.TooLarge}.

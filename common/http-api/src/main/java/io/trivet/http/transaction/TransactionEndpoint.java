@@ -2,6 +2,7 @@ package io.trivet.http.transaction;
 
 import io.trivet.auth.User;
 import io.trivet.core.data.Bytes;
+import io.trivet.core.data.Condition;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.OperationId;
 import io.trivet.core.transaction.TransactionOutcome;
@@ -98,7 +99,7 @@ public final class TransactionEndpoint implements Endpoint {
                 parsed.conditions(),
                 operations,
                 maxValueBytes,
-                storedLimit(maxValueBytes),
+                storedLimit(maxValueBytes, parsed.conditions(), operations),
                 readsAll ? fingerprint : RequestFingerprint.restrictTo(user, fingerprint),
                 Math.max(1, deadline - nowMillis()),
                 id,
@@ -106,9 +107,16 @@ public final class TransactionEndpoint implements Endpoint {
                 caller.author());
     }
 
-    public static StoredLimit storedLimit(int maxValueBytes) {
+    /** The total is measured only after one value has exceeded its limit, so smaller values must fit in together. */
+    public static StoredLimit storedLimit(int maxValueBytes, List<Condition> conditions, List<Item> operations) {
         long totalBytes = (long) MAX_STORED_VALUES * Math.max(maxValueBytes, DEFAULT_VALUE_BYTES);
-        return new StoredLimit(KeyState.Content.LARGE_BYTES, totalBytes, false);
+        long keys = Stream.concat(
+                        conditions.stream().map(Condition::key),
+                        operations.stream().map(Item::key))
+                .distinct()
+                .count();
+        int bytesPerKey = (int) Math.min(KeyState.Content.LARGE_BYTES, totalBytes / Math.max(1, keys));
+        return new StoredLimit(bytesPerKey, totalBytes, false);
     }
 
     /** Turns errors into responses. A failed future would add a line for the whole request to the audit log. */

@@ -1,6 +1,6 @@
 package io.trivet.http.transaction;
 
-import static io.trivet.core.transaction.TransactionRequest.MAX_KEYS;
+import static io.trivet.api.impl.TransactionLimit.MAX_KEYS;
 
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Condition;

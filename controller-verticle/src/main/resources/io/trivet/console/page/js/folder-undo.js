@@ -9,9 +9,9 @@ import { formatTime } from "./format-time.js";
 import { revert } from "./key-value.js";
 import { toast } from "./toast.js";
 
-const MAX_TRANSACTION_WRITES = 128;
 // A page covers up to 1,000 keys, whether they have changed or not.
 const MAX_PAGES = 20;
+const TOO_LARGE = "this undo is too large";
 
 export async function undoFolder(prefix) {
   const ago = await askForText(`Undo changes in ${prefix}`, "How far back? For example 10m or 2h.", "10m", "Show the plan");
@@ -43,21 +43,26 @@ async function apply(prefix, plan) {
   const locks = plan.locks.map(({ key }) => ({ action: "skip the lock", key }));
   const list = h("ul", { class: "undo-plan" }, [...steps, ...locks].map(describe));
   if (doubt) {
-    await openDialog("Nothing was changed", [h("p", {}, `Check the plan on the command line, because ${doubt}:`),
-      command(`trivet undo --prefix '${prefix.replaceAll("'", "'\\''")}' --to ${plan.to} --dry-run`)]);
+    await adviseCommandLine(prefix, plan, doubt);
   } else if (steps.length === 0) {
     toast(`There is nothing to undo since that time.${locks.length > 0 ? " An undo never changes locks." : ""}`);
   } else if (await confirmAction("Undo", `all changes since ${formatTime(plan.to)}`, list)) {
-    await revert(steps);
-    toast(`The undo has changed ${count(steps.length, "key", "keys")}.`);
+    await revert(steps).then(
+      () => toast(`The undo has changed ${count(steps.length, "key", "keys")}.`),
+      (failure) => failure.status === 413 ? adviseCommandLine(prefix, plan, TOO_LARGE) : Promise.reject(failure));
   }
+}
+
+function adviseCommandLine(prefix, plan, reason) {
+  return openDialog("Nothing was changed", [h("p", {}, `Check the plan on the command line, because ${reason}:`),
+    command(`trivet undo --prefix '${prefix.replaceAll("'", "'\\''")}' --to ${plan.to} --dry-run`)]);
 }
 
 function doubtAbout(plan, steps) {
   const transactions = plan.steps.flatMap((step) => step.transactions);
   const isSplit = ({ id, writes }) => transactions.filter((other) => other.id === id).length < writes;
   return [
-    (plan.next !== undefined || steps.length > MAX_TRANSACTION_WRITES) && "this undo is too large",
+    plan.next !== undefined && TOO_LARGE,
     steps.some(({ action }) => action === "skip" || action === "unknown") && "some keys cannot be undone",
     [plan, ...plan.steps].some((part) => part.time_unclear) && "a clock was wrong",
     transactions.some(isSplit) && "the undo covers only a part of a transaction",

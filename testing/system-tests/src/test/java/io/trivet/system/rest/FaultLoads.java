@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 final class FaultLoads {
     static final List<ExtremeLoad> ALL = List.of(
             withPause(ContentionLoads.TRANSACTIONS).essential(),
+            withPause(GroupLoads.TRANSACTIONS),
             withPause(RudeLoads.BATCHES),
             withDatabaseCrash(GroupLoads.PUTS).essential(),
             withDatabaseCrash(ContentionLoads.TRANSACTIONS));

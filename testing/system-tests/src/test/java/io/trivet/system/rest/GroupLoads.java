@@ -1,5 +1,6 @@
 package io.trivet.system.rest;
 
+import static io.trivet.api.impl.TransactionLimit.MAX_KEYS;
 import static io.trivet.system.rest.HttpCall.batch;
 import static io.trivet.system.rest.HttpCall.transaction;
 import static io.trivet.system.rest.LoadData.KIB;
@@ -10,9 +11,13 @@ import static io.trivet.system.rest.LoadData.newKey;
 import static io.trivet.system.rest.LoadData.put;
 import static io.trivet.system.rest.LoadData.restore;
 
+import io.trivet.system.rest.LoadClients.Crowd;
+import io.trivet.system.support.TimedWait;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Loads that send more new keys to one partition than its cache holds. */
 final class GroupLoads {
@@ -41,7 +46,23 @@ final class GroupLoads {
     }
 
     private static void transactions(LoadRun run) {
-        run.clients().flood(36, () -> transaction(128, () -> put(newKey(run.group()))));
+        Supplier<HttpCall> largest = () -> transaction(MAX_KEYS, () -> put(newKey(run.group())));
+        run.clients()
+                .flood(
+                        run.clients().crowd(36, largest),
+                        new Crowd(6, () -> run.rude().abandon(largest.get(), RANDOM.nextInt(500))));
+        // The anchor's row lists all other keys, so long keys make that row large.
+        run.awaitSuccess(() -> transaction(MAX_KEYS, () -> put(newKey(run.group(), KIB), 2 * KIB)));
+        // Each intent would replicate its key's value again. No single value is large, but together they are.
+        List<String> stored = keys(run.group(), MAX_KEYS);
+        run.clients().fill(stored, key -> put(key, 20 * KIB));
+        HttpCall overwrite = transaction(stored.stream().map(LoadData::put));
+        TimedWait.until(
+                "waiting for a 413",
+                run.patience(),
+                () -> Optional.of(run.clients().call(overwrite))
+                        .filter(reply -> reply.status() != 413)
+                        .map(String::valueOf));
     }
 
     private static void historyRules(LoadRun run) {

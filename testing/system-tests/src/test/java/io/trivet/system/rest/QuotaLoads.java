@@ -1,5 +1,6 @@
 package io.trivet.system.rest;
 
+import static io.trivet.api.impl.TransactionLimit.MAX_KEYS;
 import static io.trivet.system.rest.HttpCall.batch;
 import static io.trivet.system.rest.HttpCall.transaction;
 import static io.trivet.system.rest.LoadData.KIB;
@@ -40,7 +41,7 @@ final class QuotaLoads {
     private QuotaLoads() {}
 
     private static HttpCall absentKeyTransaction(String prefix) {
-        return transaction(128, () -> delete(newKey(prefix, KIB))).withId(newId());
+        return transaction(MAX_KEYS, () -> delete(newKey(prefix, KIB))).withId(newId());
     }
 
     private static HttpCall putsAndDeletes(String prefix) {

@@ -1,5 +1,7 @@
 package io.trivet.cli.keys;
 
+import static io.trivet.api.impl.TransactionLimit.MAX_KEYS;
+
 import io.trivet.api.ConditionFailedException;
 import io.trivet.api.TransactionResult;
 import io.trivet.api.WriteOptions;
@@ -44,7 +46,10 @@ import picocli.CommandLine.Parameters;
             "  trivet txn -- put flags --verbose delete draft"
         })
 public final class TransactionCommand extends ClientCommand {
-    @Parameters(arity = "1..*", paramLabel = "STEP", description = "Conditions and operations on up to 128 keys.")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "STEP",
+            description = "Conditions and operations on up to " + MAX_KEYS + " keys.")
     private List<String> words;
 
     @Option(

@@ -46,6 +46,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -164,20 +165,20 @@ class ClientOperationsIT {
         assertEquals(
                 "content-too-large",
                 refusal(client.getAll(
-                        IntStream.range(0, 129).mapToObj(i -> "k" + i).toList())));
+                        IntStream.range(0, 501).mapToObj(i -> "k" + i).toList())));
     }
 
     @Test
     void aRepeatedTransactionIsReplayed(TrivetClient client) {
         WriteOptions same = new WriteOptions().setIdempotencyKey(new IdempotencyKeys().next(0));
-        Transaction transfer =
-                client.transaction().increment("a", -1).increment("b", 1).get("c");
-        transfer.commit(same).await();
-        TransactionResult again = transfer.commit(same).await();
+        Supplier<Transaction> transfer =
+                () -> client.transaction().increment("a", -1).increment("b", 1).get("c");
+        transfer.get().commit(same).await();
+        TransactionResult again = transfer.get().commit(same).await();
 
         assertTrue(again.replayed());
         assertThrows(IllegalStateException.class, () -> again.get("c"));
-        assertEquals(2, transfer.commit().await().sum("b"));
+        assertEquals(2, transfer.get().commit().await().sum("b"));
     }
 
     @Test
