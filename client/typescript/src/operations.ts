@@ -171,7 +171,7 @@ export class Transaction extends OperationBuilder<Conditions> {
 
   /** The cluster may not recognize a changed transaction as a retry, and would then apply it a second time. */
   #checkChangeable(): void {
-    const rule = "You cannot change a transaction that is committed, or may be. Start a new transaction.";
+    const rule = "You cannot change a transaction that is committed, or may be. Commit it again to find out.";
     args.check(!this.#running && !this.#keyInDoubt && !this.#results, rule);
   }
 

@@ -91,14 +91,18 @@ abstract class JavaDriver {
     private Object serve(Integer on, String verb, Arguments arguments) throws Exception {
         return switch (verb) {
             case "connect" -> {
-                List<String> urls = arguments.all.getJsonArray(0).stream().map(String::valueOf).toList();
+                List<String> urls = arguments.all.getJsonArray(0).stream()
+                        .map(String::valueOf)
+                        .toList();
                 yield connect(urls, arguments.seconds(1), urls.getFirst().startsWith("http:"));
             }
             case "cancel" -> finish(threads.get(on)::interrupt);
-            case "has" -> Stream.of(results.get(on).getClass().getMethods())
-                    .anyMatch(method -> method.getName().equals(arguments.key()));
+            case "has" ->
+                Stream.of(results.get(on).getClass().getMethods())
+                        .anyMatch(method -> method.getName().equals(arguments.key()));
             case "next" -> ((Events) results.get(on)).queue.take();
-            case "if_held" -> run(results.get(on), verb, new Arguments(JsonArray.of(results.get(arguments.all.getInteger(0)))));
+            case "if_held" ->
+                run(results.get(on), verb, new Arguments(JsonArray.of(results.get(arguments.all.getInteger(0)))));
             default -> run(results.get(on), verb, arguments);
         };
     }

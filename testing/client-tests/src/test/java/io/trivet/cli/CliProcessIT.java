@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the launcher script, for all that needs a real process. */
 @ExtendWith(TrivetExtension.class)
@@ -118,18 +118,19 @@ class CliProcessIT {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void theLockOutlastsAKilledScriptUntilItsJobEndsOrIsStopped(boolean stops, TrivetClient client) throws Exception {
-        BufferedReader out = start("lock a -- sh -c 'sleep 300 & echo $! $PPID; kill -KILL $$'");
+    @CsvSource({"kill -KILL $$, 0, 137", "exit 0, 1, 143"})
+    void theLockOutlastsAScriptUntilItsJobEndsOrIsStopped(String end, int victim, int exitCode, TrivetClient client)
+            throws Exception {
+        BufferedReader out = start("lock a -- sh -c 'sleep 300 & echo $! $PPID; " + end + "'");
         List<ProcessHandle> jobAndTrivet = Stream.of(out.readLine().split(" "))
                 .map(id -> ProcessHandle.of(Long.parseLong(id)).orElseThrow())
                 .toList();
         assertTrue(out.readLine()
-                .endsWith("that it has left: " + jobAndTrivet.getFirst().pid() + "."));
+                .contains("that it has left: " + jobAndTrivet.getFirst().pid() + "."));
         assertTrue(client.lock("a").tryAcquire().await().isEmpty());
 
-        jobAndTrivet.get(stops ? 1 : 0).destroy();
-        assertEquals(137, process.waitFor());
+        jobAndTrivet.get(victim).destroy();
+        assertEquals(exitCode, process.waitFor());
         assertTrue(client.lock("a").tryAcquire().await().isPresent());
     }
 

@@ -9,6 +9,7 @@ import io.trivet.junit5.TrivetCluster;
 import io.trivet.junit5.TrivetExtension;
 import java.time.Duration;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
+import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegrationTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,15 +38,27 @@ final class ShedLockSuiteIT extends AbstractExtensibleLockProviderIntegrationTes
         return new TrivetLockProvider(trivet);
     }
 
-    /** The original has a lockAtMostFor of 50 ms, which a busy machine can use up before the lock is confirmed. */
+    @Test
+    @Override
+    public void shouldNotBeAbleToExtendExpiredLock() {
+        assertTrue(expiredLock().extend(Duration.ofMinutes(1), Duration.ZERO).isEmpty());
+        assertUnlocked(LOCK_NAME1);
+    }
+
     @Test
     @Override
     public void shouldTimeout() {
-        assertTrue(getLockProvider()
+        expiredLock();
+        assertTrue(getLockProvider().lock(lockConfig(LOCK_NAME1)).isPresent());
+    }
+
+    /** The two originals have a lockAtMostFor of milliseconds, so the provider would refuse their locks as too late. */
+    private SimpleLock expiredLock() {
+        SimpleLock lock = getLockProvider()
                 .lock(lockConfig(LOCK_NAME1, Duration.ofSeconds(3), Duration.ZERO))
-                .isPresent());
-        Waits.awaitInCluster(
-                () -> getLockProvider().lock(lockConfig(LOCK_NAME1)).isPresent());
+                .orElseThrow();
+        Waits.awaitInCluster(() -> client.get("shedlock/" + LOCK_NAME1).await().isEmpty());
+        return lock;
     }
 
     @Override

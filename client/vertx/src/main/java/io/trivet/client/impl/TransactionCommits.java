@@ -26,7 +26,7 @@ final class TransactionCommits {
     synchronized void requireChangeable() {
         if (latest != null && !latest.failed() || keyInDoubt != null) {
             throw new IllegalStateException(
-                    "You cannot change a transaction that is committed, or may be. Start a new transaction.");
+                    "You cannot change a transaction that is committed, or may be. Commit it again to find out.");
         }
     }
 

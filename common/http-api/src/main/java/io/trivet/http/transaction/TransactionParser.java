@@ -84,7 +84,8 @@ final class TransactionParser {
 
     private void count(Bytes key) {
         if (allKeys.add(key) && allKeys.size() > MAX_KEYS) {
-            throw tooLarge("A transaction may name at most " + MAX_KEYS + " different keys.");
+            throw tooLarge("A transaction may name at most " + MAX_KEYS
+                    + " different keys. A batch can have more, but is not atomic.");
         }
     }
 

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
             "Runs a command while holding a lock.",
             "The command gets TRIVET_FENCING_NUMBER, and TRIVET_LEASE for 'trivet txn'. You",
             "get its exit code. If the lock is lost, the command and its descendants are",
-            "stopped, and the exit code is 7."
+            "stopped, and the exit code is 7. The lock is held until all of them have ended."
         },
         footer = {
             "  trivet lock nightly -- ./backup.sh --full",

@@ -143,7 +143,8 @@ final class SupervisedCommand {
             List<ProcessHandle> left = search();
             empty = left.isEmpty() ? empty + 1 : 0;
             if (!left.isEmpty() && !hasTold) {
-                streams.tell("The command has ended. Waiting for the processes that it has left: " + ids(left) + ".");
+                streams.tell("The command has ended. Waiting for the processes that it has left: " + ids(left)
+                        + ". If one is meant to stay, start it with 'setsid -f'.");
                 hasTold = true;
             }
         }
@@ -168,6 +169,7 @@ final class SupervisedCommand {
         lease.onLost(lost::complete);
         awaitEnd(lost);
         boolean held = lease.isHeld();
+        boolean isCutShort = interrupted.isDone() && !search().isEmpty();
         List<ProcessHandle> survivors = stop();
         if (!held) {
             String outcome = survivors.isEmpty()
@@ -181,7 +183,8 @@ final class SupervisedCommand {
         } catch (TrivetException failure) {
             streams.tell("'" + lease.key() + "' may stay taken until its lease expires. " + failure.getMessage());
         }
-        return process.exitValue();
+        // A script that has ended well says nothing about the job that we have stopped.
+        return isCutShort && process.exitValue() == 0 ? interrupted.join() : process.exitValue();
     }
 
     private void tellAbout(List<ProcessHandle> survivors) {
