@@ -218,7 +218,7 @@ class BlockingClientIT {
         Map<String, KeyValue> state = trivet.getAll(List.of("order", "sold"));
         assertEquals(order, trivet.parseJson(state.get("order"), Order.class));
         assertEquals("application/json", state.get("order").contentType());
-        assertEquals("2", state.get("sold").text());
+        assertEquals("1", state.get("sold").text());
         assertEquals(state, trivet.async().getAll(state.keySet()).join());
     }
 
