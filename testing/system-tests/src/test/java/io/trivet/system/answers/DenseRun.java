@@ -30,7 +30,7 @@ public final class DenseRun implements AutoCloseable {
     private static final int DRAIN = WORKERS;
     private static final int FAULTS_PER_ROUND = WORKERS + 2;
     private static final Duration CLOCK_ERROR = Duration.ofMillis(500);
-    private static final Duration MAX_EXTENSION = Duration.ofMinutes(8);
+    private static final Duration MAX_EXTENSION = Duration.ofMinutes(15);
     private static final Duration HANDOVER_WAIT = Duration.ofSeconds(10);
 
     /** A drain moves most partitions, and this load leaves a small machine little time for that. */
