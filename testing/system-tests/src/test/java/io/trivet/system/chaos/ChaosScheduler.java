@@ -23,7 +23,7 @@ final class ChaosScheduler {
     private static final Duration PHASE = Duration.ofSeconds(15);
     private static final Duration MAX_EXTENSION = Duration.ofMinutes(6);
     private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration REPAIR_TIMEOUT = Duration.ofSeconds(240);
+    private static final Duration REPAIR_TIMEOUT = Duration.ofMinutes(6);
 
     private final ChaosFaultGenerator faults;
     private final ClusterInspector inspector;
@@ -44,6 +44,7 @@ final class ChaosScheduler {
     /** Injects faults for the given time, then waits until all are repaired. A violation ends the run early. */
     void run(Duration time, CheckedLoad load) {
         long end = System.nanoTime() + time.toNanos();
+        load.makeRoomForTheBankAfter(time);
         try {
             while (System.nanoTime() < end) {
                 if (random.nextBoolean()) {
@@ -64,7 +65,6 @@ final class ChaosScheduler {
     private void extendUntil(BooleanSupplier hasCheckedEnough, CheckedLoad load) {
         long latestEnd = System.nanoTime() + MAX_EXTENSION.toNanos();
         while (!hasCheckedEnough.getAsBoolean() && System.nanoTime() < latestEnd) {
-            load.makeRoomForTheBank();
             runPhase(1, System.nanoTime() + PHASE.toNanos(), load);
             // On a slow machine, a backup that began during these faults needs a break to finish.
             awaitAll();

@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -147,11 +149,17 @@ public final class CheckedLoad implements AutoCloseable {
     }
 
     /**
-     * Slows down the single operations. At full speed, they can keep a slow machine so busy that one transfer outlasts
-     * the hold of a snapshot or a backup. Both are then refused, and nothing is left to check.
+     * Slows down the single operations if the bank has checked too little by then. They can keep a slow machine so busy
+     * that one transfer outlasts the hold of a snapshot or a backup. Both are then refused, and nothing is checked.
      */
-    void makeRoomForTheBank() {
-        load.slowDown();
+    void makeRoomForTheBankAfter(Duration time) {
+        CompletableFuture.delayedExecutor(time.toMillis(), TimeUnit.MILLISECONDS)
+                .execute(() -> {
+                    if (!hasCheckedEnough(time)) {
+                        progress.log("The single operations slow down. %s", describeBank());
+                        load.slowDown();
+                    }
+                });
     }
 
     String describeBank() {
