@@ -32,7 +32,9 @@ class TransactionBuilder(Writes[Builder, Builder, Builder]):
     def _check_changeable(self) -> None:
         # The cluster may not recognize a changed transaction as a retry, and would then apply it a second time.
         if self._committing.locked() or self._key_in_doubt or self._results is not None:
-            raise ValueError("You cannot change a transaction that is committed, or may be. Commit it again to find out.")
+            raise ValueError(
+                "You cannot change a transaction that is committed, or may be. Commit it again to find out."
+            )
 
     def _require(self, **condition: object) -> Builder:
         self._check_changeable()
