@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
 /** Adds, removes and replaces random workers. Run one change at a time: losing two workers at once can lose data. */
 final class MembershipFaults {
     /** Long, because other faults can make admin commands fail for a while. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(180);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(60);
 
