@@ -60,6 +60,6 @@ final class FaultsDocumentTest {
     }
 
     private static List<String> words(String regex) throws IOException {
-        return List.of(String.join(" ", RepositoryFiles.findAll(CI, regex)).split("[ ,]+"));
+        return List.of(String.join(" ", RepositoryFiles.findAll(CI, regex)).split("[ ,']+"));
     }
 }
