@@ -21,7 +21,7 @@ final class ChaosScheduler {
     private static final int MAX_CONCURRENT = 3;
     private static final int MAX_GAP_MILLIS = 3_000;
     private static final Duration PHASE = Duration.ofSeconds(15);
-    private static final Duration MAX_EXTENSION = Duration.ofMinutes(6);
+    private static final Duration MAX_EXTENSION = Duration.ofMinutes(10);
     private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration REPAIR_TIMEOUT = Duration.ofMinutes(6);
 
