@@ -110,6 +110,20 @@ async def test_each_call_asks_for_its_token_and_headers_and_names_a_full_quota()
 
 
 @in_loop
+async def test_a_url_can_have_a_path() -> None:
+    async def answer(request: web.BaseRequest) -> web.StreamResponse:
+        paths.append(request.path)
+        return web.Response(status=204)
+
+    paths: list[str] = []
+    async with node(answer) as url, AsyncTrivet(f"{url}/store") as db:
+        assert await db.delete("a")
+        with trivet.Trivet(f"{url}/store") as blocking:
+            assert await asyncio.to_thread(blocking.delete, "a")
+    assert set(paths) == {"/store/v1/kv/a"}
+
+
+@in_loop
 async def test_a_long_line_is_read_and_a_large_body_is_decoded_outside_the_loop() -> None:
     async def answer(request: web.BaseRequest) -> web.StreamResponse:
         return web.Response(body=line)
