@@ -13,7 +13,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -158,10 +160,14 @@ final class SupervisedCommand {
         return tree.search();
     }
 
+    /** A dependent future with a timeout would stay attached to the event, and a command can run for months. */
     private static boolean completesWithin(long millis, CompletableFuture<?> event) {
-        return event.thenApply(any -> true)
-                .completeOnTimeout(false, millis, TimeUnit.MILLISECONDS)
-                .join();
+        try {
+            event.get(millis, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException | InterruptedException | ExecutionException noResult) {
+            // Only signals and the end of the lease may end the supervision.
+        }
+        return event.isDone();
     }
 
     private int supervise(Lease lease) {
