@@ -106,24 +106,25 @@ public final class AdminCommandPlanner {
         }
     }
 
-    /** A removed worker can never return, so every partition must keep a majority of voters that are not removed. */
+    /** A removed worker can never return, and neither may any other worker that is not up now. */
     private void refuseIfNeededForQuorum(WorkerInfo worker) {
-        WorkerSet gone = map.removedWorkers().with(worker.number());
+        WorkerSet staying = health.up().minus(map.removedWorkers().with(worker.number()));
         int affected = (int) map.partitions().stream()
-                .filter(assignment -> isNeededForQuorum(worker, assignment.config(), gone))
+                .filter(assignment -> isNeededForQuorum(worker, assignment.config(), staying))
                 .count();
-        if (affected > 0 || isNeededForQuorum(worker, map.mapVoters(), gone)) {
+        if (affected > 0 || isNeededForQuorum(worker, map.mapVoters(), staying)) {
             String subject = affected > 0 ? count(affected, "partition") : "the cluster map";
             throw refusal(
-                    "Cannot remove " + worker.name() + ": " + subject + " would never have a quorum again",
-                    "Restart the worker with its database. If that database is lost, use POST /v1/recover,"
+                    "Cannot remove " + worker.name() + ": " + subject
+                            + " would have no quorum among the workers that are up",
+                    "Start the workers that are down. If their databases are lost, use 'trivet recover',"
                             + " which can lose data");
         }
     }
 
-    private static boolean isNeededForQuorum(WorkerInfo worker, PartitionConfig config, WorkerSet gone) {
+    private static boolean isNeededForQuorum(WorkerInfo worker, PartitionConfig config, WorkerSet staying) {
         WorkerSet voters = config.voters();
-        return voters.contains(worker.number()) && !new Quorum.Majority(voters).isReachedBy(voters.minus(gone));
+        return voters.contains(worker.number()) && !new Quorum.Majority(voters).isReachedBy(staying);
     }
 
     private void refuseIfRemoved(String verb, WorkerInfo worker) {

@@ -112,13 +112,13 @@ class AdminCommandPlannerTest {
     @Test
     void refusesToRemoveAWorkerThatAQuorumNeeds() {
         ClusterMap oneRemoved = PlannerFixtures.with(map, WorkerInfo.State.REMOVED, PlannerFixtures.set("A"));
-        String remedy = " Nothing was changed. Restart the worker with its database."
-                + " If that database is lost, use POST /v1/recover, which can lose data.";
+        String remedy = " Nothing was changed. Start the workers that are down."
+                + " If their databases are lost, use 'trivet recover', which can lose data.";
         assertEquals(
-                "Cannot remove w2: 2 partitions would never have a quorum again." + remedy,
+                "Cannot remove w2: 2 partitions would have no quorum among the workers that are up." + remedy,
                 refusal(new AdminCommand.Remove(2), oneRemoved, health("BDE", "AC")));
         assertEquals(
-                "Cannot remove w1: the cluster map would never have a quorum again." + remedy,
+                "Cannot remove w1: the cluster map would have no quorum among the workers that are up." + remedy,
                 refusal(
                         new AdminCommand.Remove(1),
                         PlannerFixtures.with(
@@ -126,6 +126,7 @@ class AdminCommandPlannerTest {
                                 WorkerInfo.State.REMOVED,
                                 PlannerFixtures.set("A")),
                         health("CDE", "AB")));
+        assertTrue(refusal(new AdminCommand.Remove(2), map, health("BDE", "AC")).endsWith(remedy), "w0 may be lost");
         ClusterHealth down = health("ABC", "DE");
         ClusterMap without = AdminCommandPlanner.apply(new AdminCommand.Remove(4), oneRemoved, down);
         assertEquals(WorkerInfo.State.REMOVED, state(without, 4), "w4 is not a voter of any partition");
