@@ -1149,6 +1149,7 @@ paths:
                         write: { type: array, items: { type: string } }
                   person: { type: string, description: The readable name of an OpenID Connect token's owner }
                   subject: { type: string, description: The subject of an OpenID Connect token }
+                  groups: { type: array, items: { type: string }, description: The groups of an OpenID Connect token }
                   authenticated_by: { type: string }
                   expires_at: { type: string, format: date-time }
               example:

@@ -3,6 +3,7 @@ package io.trivet.auth;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The result of a successful authentication.
@@ -14,7 +15,11 @@ import java.util.Optional;
  */
 public record Identity(List<User> users, String method, Optional<Instant> expires, Optional<Person> person) {
     /** @param name for people to read. Its owner may be able to change it, so it never decides about a permission. */
-    public record Person(String subject, String name) {}
+    public record Person(String subject, String name, Set<String> groups) {
+        public Person {
+            groups = Set.copyOf(groups);
+        }
+    }
 
     public Identity {
         users = List.copyOf(users);

@@ -13,6 +13,13 @@ public interface UsersEditor {
     /** Changes one user atomically. An empty entry means that the user does not exist. The change may run again. */
     void edit(String name, UnaryOperator<Optional<UserEntry>> change);
 
+    default UserEntry get(String name) {
+        return read().stream()
+                .filter(entry -> entry.name().equals(name))
+                .findAny()
+                .orElseThrow(() -> missing(name));
+    }
+
     default void add(UserEntry entry) {
         edit(entry.name(), old -> {
             if (old.isPresent()) {
@@ -50,11 +57,10 @@ public interface UsersEditor {
     }
 
     private void update(String name, UnaryOperator<UserEntry> change) {
-        edit(name, old -> {
-            if (old.isEmpty()) {
-                throw new UsersFileException("The user '" + name + "' does not exist. Use 'list' to see the users.");
-            }
-            return old.map(change);
-        });
+        edit(name, old -> Optional.ofNullable(change.apply(old.orElseThrow(() -> missing(name)))));
+    }
+
+    private static UsersFileException missing(String name) {
+        return new UsersFileException("The user '" + name + "' does not exist. Use 'list' to see the users.");
     }
 }

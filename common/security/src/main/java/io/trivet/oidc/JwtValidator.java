@@ -77,7 +77,7 @@ record JwtValidator(OidcProvider settings) {
             }
             JWTClaimsSet claims = jwt.getJWTClaimsSet();
             checkPurpose(jwt.getHeader(), claims);
-            return Optional.of(new OidcIdentity(person(claims), groups(claims), validUntil(claims, wallClockMillis)));
+            return Optional.of(new OidcIdentity(person(claims), validUntil(claims, wallClockMillis)));
         } catch (AuthenticationException rejected) {
             throw rejected;
         } catch (ParseException | JOSEException | RuntimeException malformed) {
@@ -136,7 +136,8 @@ record JwtValidator(OidcProvider settings) {
                         .map(String::valueOf)
                         .filter(name -> !name.isEmpty() && name.equals(readable(name)))
                         .flatMap(settings::qualify)
-                        .orElse(readable(subject)));
+                        .orElse(readable(subject)),
+                groups(claims));
     }
 
     /** Histories store a person's name with each version, and show it to others. */

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
@@ -93,13 +94,17 @@ public final class OidcVerifier implements TokenVerifier {
     }
 
     private static Identity identify(OidcIdentity owner, UserDirectory users) {
-        String subject = owner.person().subject();
-        List<User> matching = users.byOidcNames(subject, owner.groups());
+        Identity.Person person = owner.person();
+        List<User> matching = users.byOidcNames(person.subject(), person.groups());
         if (matching.isEmpty()) {
+            String groups = person.groups().isEmpty()
+                    ? "no groups"
+                    : "the groups '" + String.join("', '", new TreeSet<>(person.groups())) + "'";
             throw new AuthenticationException(
-                    "The token is valid, but no user has its subject '" + subject
-                            + "' or one of its groups. Ask an operator to add them with 'trivet users'.",
-                    Optional.of(subject));
+                    person.name() + " is signed in, but has no rights here. The token has the subject '"
+                            + person.subject() + "' and " + groups + ", which match no user."
+                            + " Ask an operator to add one of these with 'trivet users' or 'trivet apply'.",
+                    Optional.of(person.subject()));
         }
         return new Identity(
                 matching, "oidc", Optional.of(Instant.ofEpochMilli(owner.validUntil())), Optional.of(owner.person()));

@@ -54,7 +54,7 @@ final class VerifiedTokens {
 
     private static int sizeOf(OidcIdentity identity) {
         return BYTES_PER_TOKEN
-                + identity.groups().stream()
+                + identity.person().groups().stream()
                         .mapToInt(group -> BYTES_PER_GROUP + 2 * group.length())
                         .sum();
     }

@@ -83,8 +83,8 @@ final class OidcVerifierTest {
         assertEquals("shop", userOf(provider.sign(provider.claims("ada", "ops"))));
         assertEquals("admins staff", userOf(provider.sign(provider.claims("bob", "all", "ops"))));
         assertEquals("staff", userOf(provider.sign(provider.claims("bob").put("groups", "all"))));
-        assertRejected("no user has", provider.sign(provider.claims("admins", "admins")));
-        assertRejected("no user has", provider.sign(provider.claims("ops", "ada")));
+        assertRejected("has no rights", provider.sign(provider.claims("admins", "admins")));
+        assertRejected("has no rights", provider.sign(provider.claims("ops", "ada")));
         assertEquals(
                 USERS.entries(),
                 UsersJson.parse(Path.of("users.json"), UsersJson.format(USERS)).entries());
@@ -249,7 +249,7 @@ final class OidcVerifierTest {
         VerifiedTokens cache = new VerifiedTokens(limits);
         JWKSet keys = new JWKSet();
         for (int i = 0; i <= VerifiedTokens.MAX_TOKENS; i++) {
-            cache.add(Bytes.utf8("hash" + i), keys, new OidcIdentity(new Identity.Person("ada", "ada"), Set.of(), 1));
+            cache.add(Bytes.utf8("hash" + i), keys, new OidcIdentity(new Identity.Person("ada", "ada", Set.of()), 1));
         }
 
         assertTrue(cache.find(Bytes.utf8("hash0"), keys, 0).isEmpty());

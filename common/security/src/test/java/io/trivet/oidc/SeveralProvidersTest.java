@@ -24,6 +24,7 @@ import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -58,13 +59,14 @@ final class SeveralProvidersTest {
         assertEquals("web", userOf(pods.sign(pod("web"))));
         assertEquals("web", userOf(pods.sign(pod("other", "all"))));
 
-        assertRejected("no user has its subject 'pods::ada'", pods.sign(pod("ada", "shop", "ops")));
-        assertRejected("no user has", people.sign(people.claims("web", "all", "pods::all")));
+        assertRejected(
+                "subject 'pods::ada' and the groups 'pods::ops', 'pods::shop'", pods.sign(pod("ada", "shop", "ops")));
+        assertRejected("has no rights", people.sign(people.claims("web", "all", "pods::all")));
         assertRejected("reserved", people.sign(people.claims("pods::web")));
 
         verifier = verifierWith(people.settings());
         assertRejected("reserved", people.sign(people.claims("pods::web")));
-        assertRejected("no user has", people.sign(people.claims("web", "pods::all")));
+        assertRejected("has no rights", people.sign(people.claims("web", "pods::all")));
     }
 
     @Test
@@ -108,7 +110,7 @@ final class SeveralProvidersTest {
         String token = people.sign(people.claims(subject, "shop"));
 
         assertEquals(
-                Optional.of(new Identity.Person(subject, "a?b" + "x".repeat(61))),
+                Optional.of(new Identity.Person(subject, "a?b" + "x".repeat(61), Set.of("shop"))),
                 verifier.verify(token, USERS).await().person());
     }
 

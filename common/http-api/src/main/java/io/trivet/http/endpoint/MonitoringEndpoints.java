@@ -53,7 +53,10 @@ public record MonitoringEndpoints(TelemetrySource telemetry, byte[] openApiYaml)
         JsonObject json = UsersJson.toJson(request.caller().user())
                 .put("authenticated_by", identity.method())
                 .put("users", identity.users().stream().map(UsersJson::toJson).toList());
-        identity.person().ifPresent(person -> json.put("person", person.name()).put("subject", person.subject()));
+        identity.person()
+                .ifPresent(person -> json.put("person", person.name())
+                        .put("subject", person.subject())
+                        .put("groups", person.groups().stream().sorted().toList()));
         identity.expires().ifPresent(time -> json.put("expires_at", time.toString()));
         return ApiResponse.json(200, json);
     }
