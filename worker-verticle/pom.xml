@@ -33,10 +33,6 @@
       <artifactId>vertx-pg-client</artifactId>
     </dependency>
     <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.trivet</groupId>
       <artifactId>trivet-core-protocol</artifactId>
       <version>${project.version}</version>

@@ -31,7 +31,7 @@ prepare() {
     secure#replace-a-lost-operator-token) init_machines ;;
     secure#if-the-directory-cluster-is-lost) cd; rm -r cluster ;;
     share-a-cluster) cp blocks/set-up-two-teams.yaml teams.yaml ;;
-    share-a-cluster#let-a-team-*) sed -i "/^users:/r blocks/${1#*#}.yaml" teams.yaml; trivet apply -f teams.yaml ;;
+    share-a-cluster#let-a-team-*) sed -i "/^users:/r blocks/${1#*#}.yaml" teams.yaml; trivet apply -f teams.yaml --yes ;;
     troubleshoot) shared_cluster; trivet put sessions/1 ann --ttl 1h; trivet backup --to FILE ;;
     trace-requests) shared_cluster; trivet put plum ripe ;;
     undo#see-who-changed-a-key) make_mistakes ;;
@@ -139,10 +139,6 @@ start_secured_node() {
   TRIVET_HTTP_PORT=8601 TRIVET_HTTP_CERTS=certs/w1 TRIVET_USERS_FILE=users.json trivet server --dev &
   export TRIVET_URL=https://127.0.0.1:8601 TRIVET_CACERT=~/certs/ca.crt TRIVET_TOKEN=$admin
   await trivet count
-}
-
-cluster_id() {
-  trivet status | sed -n 's/^Cluster id *//p'
 }
 
 first_token_of() {

@@ -38,10 +38,11 @@ REPLACEMENTS = {
     r"https://minio\.example\.com:9000": "http://127.0.0.1:8900",
     r"=…": "=only-for-this-test",
     r"old-consul:8500|127\.0\.0\.1:8500": "https://127.0.0.1:9101",
-    r"scrub --resolve": r'\g<0> --confirm "$(cluster_id)"',
     r"fd36f9cd": '"$(first_token_of shop)"',
     r"--to (10s|30m)": '--to "$before_the_mistakes"',
     r"PATH=~/trivet2/bin:\$PATH": r"second_cluster; \g<0>",
+    # Readers answer these commands on their terminal.
+    r"trivet (apply|delete|history erase|remove|restore|scrub|undo|users add|users set) ": r"\g<0>--yes ",
     # Readers end these commands with Ctrl-C.
     r"curl -N|consul watch": r"briefly \g<0>",
     r"deploy/trivet server --dev": r"\g<0> & await curl -f localhost:8000/health/ready",

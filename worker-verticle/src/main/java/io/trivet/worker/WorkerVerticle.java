@@ -29,7 +29,7 @@ public final class WorkerVerticle extends NodeVerticle {
     }
 
     @Override
-    protected List<SettingGroup> settingGroups() {
+    public List<SettingGroup> settingGroups() {
         return Stream.concat(settings().stream(), controller.stream().flatMap(role -> role.settingGroups().stream()))
                 .distinct()
                 .toList();

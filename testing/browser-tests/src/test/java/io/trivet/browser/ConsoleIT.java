@@ -267,7 +267,7 @@ final class ConsoleIT {
         screen.awaitRecordedMove("→ w5");
         screen.awaitState("w5", "serving");
         assertServed();
-        cluster.run("remove", "w5");
+        cluster.run("remove", "w5", "--yes");
         screen.awaitHealthy();
     }
 

@@ -36,14 +36,20 @@ class CliAdminIT {
         if (request.path().equals("/v1/cluster")) {
             // The first response after the command is still older than it, so its lack of replicas means nothing.
             int version = accepted.get() == 0 ? 1 : polls.incrementAndGet();
-            JsonObject worker = JsonObject.of("name", "w4", "replicas", version == 2 ? 9 : 0);
+            JsonObject worker = JsonObject.of("name", "w4", "number", 4, "replicas", version == 2 ? 9 : 0);
             JsonObject progress = JsonObject.of("moving", 0, "waiting", 0, "unavailable", 0);
-            response.end(JsonObject.of("map_version", version, "progress", progress, "nodes", JsonArray.of(worker))
+            response.end(JsonObject.of(
+                            "map_version",
+                            version,
+                            "progress",
+                            progress,
+                            "nodes",
+                            JsonArray.of(worker, JsonObject.of("name", "w3", "number", 3, "replicas", 7)))
                     .encode());
         } else if (request.path().equals("/v1/leave")) {
             accepted.incrementAndGet();
             response.setStatusCode(204).end();
-        } else if (request.path().matches(".*/(drain|rebalance)") || body.contains("the-id")) {
+        } else if (request.path().matches(".*/(drain|rebalance|w3|w4)") || body.contains("the-id")) {
             accepted.incrementAndGet();
             response.setStatusCode(202).end("{\"map_version\":2}");
         } else {
@@ -69,12 +75,22 @@ class CliAdminIT {
 
     @Test
     void recoverNeedsAConfirmation() {
-        assertTrue(trivet("0", "y\n", "recover w1").exits(5).err().contains("Loses data."));
+        assertTrue(trivet("02", "y\n", "recover w1").exits(5).err().contains("Loses data."));
         trivet("", "recover\n", "recover w1").exits(5);
-        trivet("0", "recover\n", "recover w1 --confirm other").exits(5);
+        trivet("02", "recover\n", "recover w1 --confirm other").exits(5);
         assertEquals(0, accepted.get());
-        trivet("0", "recover\n", "recover w1 --wait 0").exits(0);
+        trivet("02", "recover\n", "recover w1 --wait 0").exits(0);
         trivet("", "", "recover w1 --confirm the-id --wait 0").exits(0);
+    }
+
+    @Test
+    void removeNeedsAConfirmationIfTheWorkerHasReplicas() {
+        assertTrue(trivet("", "", "remove w3").exits(5).err().contains("gives up w3 and its 7 replicas"));
+        trivet("", "", "remove w3 --dry-run").exits(0);
+        trivet("", "", "remove w9 --yes").exits(3);
+        assertEquals(0, accepted.get());
+        trivet("", "", "remove w4 --wait 0").exits(0);
+        trivet("02", "remove\n", "remove w3 --wait 0").exits(0);
     }
 
     @Test

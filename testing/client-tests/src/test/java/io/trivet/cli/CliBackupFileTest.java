@@ -46,6 +46,16 @@ class CliBackupFileTest {
     }
 
     @Test
+    void aKeyOutsideOfTheHeadersPrefixIsDamage() throws IOException {
+        try (OutputStream out = Files.newOutputStream(file)) {
+            BackupWriter writer = new BackupWriter(out, new BackupHeader("shop", Instant.EPOCH, "shop/", "1.1.0", 0));
+            writer.write(new BackupEntry("hr/salary", 1, 0, "text/plain", new byte[1]));
+            writer.finish();
+        }
+        inspect("--keys").exits(1);
+    }
+
+    @Test
     void printsValuesOnlyOnRequest() {
         assertEquals("limit\nlogo\n", inspect("--keys").out());
         assertFalse(inspect("--keys --prefix logo -o json").json().containsKey("value"));

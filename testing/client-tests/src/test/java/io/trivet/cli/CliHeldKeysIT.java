@@ -45,7 +45,7 @@ class CliHeldKeysIT {
         put("imported/released", "B", FREE);
         JsonArray file =
                 JsonArray.of(entry("taken", HELD_BY_A), entry("released", HELD_BY_A), entry("lock", EPHEMERAL));
-        trivet("import imported/ --delete", file.encode()).exits(0);
+        trivet("import imported/ --delete --yes", file.encode()).exits(4);
         assertStored("imported/taken", "B", HELD_BY_B);
         assertStored("imported/new", "B", HELD_BY_B);
         assertStored("imported/released", "A", FREE);
@@ -59,8 +59,8 @@ class CliHeldKeysIT {
         trivet("backup --to " + folder + "/ --prefix restored/", "").exits(0);
         put("restored/taken", "B", HELD_BY_B);
         put("restored/released", "B", FREE);
-        trivet("restore " + folder + "/ --prefix restored/ --existing overwrite", "")
-                .exits(0);
+        trivet("restore " + folder + "/ --prefix restored/ --existing overwrite --yes", "")
+                .exits(6);
         assertStored("restored/taken", "B", HELD_BY_B);
         assertStored("restored/released", "A", FREE);
     }

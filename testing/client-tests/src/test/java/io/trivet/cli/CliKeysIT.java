@@ -101,7 +101,7 @@ class CliKeysIT {
     }
 
     private CliRun importing(String text, String options) {
-        return CliRun.of(url, "", text.getBytes(StandardCharsets.UTF_8), "--timeout 30s import to/" + options);
+        return CliRun.of(url, "", text.getBytes(StandardCharsets.UTF_8), "--timeout 30s import --yes to/" + options);
     }
 
     @Test
@@ -198,8 +198,11 @@ class CliKeysIT {
                 "tmp/\nlocks/\n",
                 trivet("list --delimiter / --reverse --snapshot").out());
         assertEquals(
-                0, trivet("delete --prefix tmp/ --start tmp/c -o json").json().getInteger("deleted"));
-        assertEquals(2, trivet("delete --prefix tmp/ -o json").json().getInteger("deleted"));
+                0,
+                trivet("delete --prefix tmp/ --start tmp/c --yes -o json")
+                        .json()
+                        .getInteger("deleted"));
+        assertEquals(2, trivet("delete --prefix tmp/ --yes -o json").json().getInteger("deleted"));
         assertEquals("1\n", trivet("count").out());
         assertEquals("Ann", trivet("locks -o json").json().getString("owner"));
     }
@@ -229,9 +232,8 @@ class CliKeysIT {
         CliRun.of(url, "012", "delete\n".getBytes(StandardCharsets.UTF_8), "delete --prefix app/")
                 .exits(0);
         onTerminal("delete --prefix pe --yes").exits(0);
-        CliRun.of(url, "02", new byte[0], "delete --prefix pl").exits(0);
-        CliRun.of(url, "12", new byte[0], "delete --prefix pl").exits(0);
-        assertEquals("apple\n", trivet("list").out());
+        CliRun.of(url, "01", new byte[0], "delete --prefix pl").exits(5);
+        assertEquals("apple\nplum\n", trivet("list").out());
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.trivet.cli.terminal.StandardStreams;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +21,13 @@ record CliRun(int code, byte[] bytes, String err) {
     }
 
     static CliRun of(String url, String terminals, byte[] input, List<String> arguments) {
+        return of(url, terminals, new ByteArrayInputStream(input), arguments);
+    }
+
+    static CliRun of(String url, String terminals, InputStream input, List<String> arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int code = new TrivetCli(new StandardStreams(new ByteArrayInputStream(input), out, err, terminals, false))
+        int code = new TrivetCli(new StandardStreams(input, out, err, terminals, false))
                 .run(RUNTIME, Map.of("TRIVET_URL", url), arguments);
         return new CliRun(code, out.toByteArray(), err.toString(StandardCharsets.UTF_8));
     }

@@ -126,11 +126,11 @@ final class CliSitesTest {
 
     @Test
     void leavesOnlyAfterAConfirmation() {
-        assertTrue(run("sites leave").exits(5).err().contains("--confirm eu"));
+        assertTrue(run("sites leave").exits(5).err().contains("--yes"));
         run("sites leave --confirm us").exits(5);
-        run("0", "no\n", "sites leave").exits(5);
+        run("02", "no\n", "sites leave").exits(5);
         assertFalse(requests.contains(LEAVE));
-        run("0", "leave\n", "sites leave").exits(0);
+        run("02", "leave\n", "sites leave").exits(0);
         assertTrue(requests.remove(LEAVE));
         run("sites leave --confirm eu").exits(0);
         assertTrue(requests.remove(LEAVE));

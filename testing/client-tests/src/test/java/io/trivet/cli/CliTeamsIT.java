@@ -58,7 +58,7 @@ class CliTeamsIT {
 
     @BeforeEach
     void empty() throws IOException {
-        apply(EMPTY, "--prune --yes").exits(0);
+        apply(EMPTY, "--prune").exits(0);
         cluster.clear();
         awaitTeams(EMPTY);
     }
@@ -83,7 +83,7 @@ class CliTeamsIT {
 
     private CliRun apply(String file, String options) throws IOException {
         Files.writeString(directory.resolve("teams.yaml"), file);
-        return trivet("apply -f ~/teams.yaml " + options);
+        return trivet("apply -f ~/teams.yaml --yes " + options);
     }
 
     private String tokenOf(String user) throws IOException {
@@ -117,7 +117,7 @@ class CliTeamsIT {
         String shop = tokenOf("shop");
         String changed = TEAMS.replace("read: [shop/]", "read: [shop/, ads/]").replace("1GiB", "2048MiB");
         assertEquals("""
-                change user shop: read ["shop/"] -> ["shop/","ads/"]
+                change user shop: read ["shop/"] -> ["shop/","ads/"] (also for its 1 token)
                 change quota shop/: size "1GiB" -> "2GiB"
                 """, apply(changed, "").out());
 
@@ -141,7 +141,7 @@ class CliTeamsIT {
     }
 
     @Test
-    void pruningAsksForHistoriesAndKeepsTheKeys() throws IOException {
+    void pruningKeepsTheKeys() throws IOException {
         apply(TEAMS, "").exits(0);
         awaitTeams(TEAMS);
         String shop = tokenOf("shop");
@@ -149,12 +149,10 @@ class CliTeamsIT {
 
         assertTrue(apply(EMPTY, "").out().contains("keep user shop"));
         assertSays(apply("history: [{prefix: shop/}]", "").exits(5), "also has the history rule shop/config/");
-        assertSays(apply(EMPTY, "--prune").exits(5), "--yes");
-        typing("no\n", "apply -f ~/teams.yaml --prune").exits(5);
         awaitTeams(TEAMS);
 
         apply("history: [{prefix: shop/}]", "--prune --dry-run").exits(10);
-        typing("drop\n", "apply -f ~/teams.yaml --prune").exits(0);
+        typing("apply\n", "apply -f ~/teams.yaml --prune").exits(0);
         awaitTeams("history: [{prefix: shop/}]");
         run(shop, "", "whoami").exits(5);
         assertEquals("1", trivet("get shop/config/a").out());
@@ -206,12 +204,12 @@ class CliTeamsIT {
         assertSays(trivet("restore ~/b --dry-run").exits(0), "add quota shop/");
         awaitTeams(EMPTY);
 
-        CliRun declined = typing("no\n", "restore ~/b").exits(0);
+        assertSays(trivet("restore ~/b --yes").exits(0), "adds none of the backup's users");
+        CliRun declined = typing("no\n", "restore ~/b --teams").exits(5);
         assertSays(declined, "add user boss: role \"operator\", read [\"\"], write [\"\"]");
         awaitTeams(TEAMS.substring(TEAMS.indexOf("quotas")));
 
-        empty();
-        typing("add\n", "restore ~/b").exits(0);
+        typing("restore\n", "restore ~/b --teams").exits(0);
         awaitTeams(TEAMS);
         assertFalse(trivet("users list --cluster").out().matches("(?s).*nightly.*token.*"));
     }
@@ -220,14 +218,14 @@ class CliTeamsIT {
     void aClusterInUseChangesOnlyOnRequest() throws IOException {
         backUpATeamAboveItsQuota();
         String later = "users: [{name: shop, role: viewer}]";
-        apply(later, "--prune --yes").exits(0);
+        apply(later, "--prune").exits(0);
         awaitTeams(later);
 
-        assertSays(typing("add\n", "restore ~/b").exits(0), "The cluster is in use");
+        assertSays(trivet("restore ~/b --yes").exits(0), "The cluster is in use");
         assertSays(trivet("restore ~/b --teams --dry-run").exits(0), "This was a dry run");
         awaitTeams(later);
 
-        assertSays(trivet("restore ~/b --teams").exits(0), "add user nightly");
+        assertSays(trivet("restore ~/b --teams --yes").exits(0), "add user nightly");
         Waits.awaitThat(() -> trivet("teams").out().matches("(?s).*role: viewer.*nightly.*1GiB.*30d.*"));
     }
 
@@ -256,7 +254,7 @@ class CliTeamsIT {
                     .strip();
             Waits.awaitThat(() -> run(boss, "", "whoami").code() == 0);
 
-            trivet("restore ~/b --teams").exits(0);
+            trivet("restore ~/b --teams --yes").exits(0);
 
             awaitTeams(TEAMS.replace("  - {name: boss, role: operator}\n", ""));
             assertTrue(run(boss, "", "whoami").out().contains("viewer"));
@@ -273,10 +271,13 @@ class CliTeamsIT {
             assertSays(trivet("restore ~/b --skip shop/d").exits(0), "The cluster is in use");
             trivet("delete own").exits(0);
 
-            assertSays(trivet("restore ~/b").exits(0), "No user was added");
+            // A forged id would make a cluster that is in use look the same.
+            assertSays(trivet("restore ~/b").exits(6), "No quota or history rule was added");
+            awaitTeams(EMPTY);
+            trivet("restore ~/b --yes").exits(0);
             assertEquals("4", trivet("count").out().strip());
             awaitTeams(TEAMS.substring(TEAMS.indexOf("quotas")));
-            trivet("restore ~/b --teams").exits(0);
+            trivet("restore ~/b --teams --yes").exits(0);
             awaitTeams(TEAMS);
         }
     }

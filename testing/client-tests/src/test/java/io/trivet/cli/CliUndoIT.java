@@ -55,14 +55,14 @@ class CliUndoIT {
     void keep(TrivetClient ofTest) {
         client = ofTest;
         trivet("put ~/limit 10").exits(0);
-        trivet("history keep ~/ --versions 4 --for 90m").exits(0);
+        trivet("history keep --yes ~/ --versions 4 --for 90m").exits(0);
     }
 
     @AfterEach
     void stop() {
         cluster.heal();
-        trivet("history stop ~/").exits(0);
-        trivet("history erase --prefix ~/").exits(0);
+        trivet("history stop --yes ~/").exits(0);
+        trivet("history erase --yes --prefix ~/").exits(0);
     }
 
     private CliRun trivet(String line) {
@@ -106,7 +106,7 @@ class CliUndoIT {
         List<String> good = state();
         String undo = "undo --prefix ~/ --to " + now();
         trivet("put ~/limit 0").exits(0);
-        trivet("delete --prefix ~/").exits(0);
+        trivet("delete --yes --prefix ~/").exits(0);
         trivet("put ~/stray x").exits(0);
         List<String> bad = state();
         String redo = "undo --prefix ~/ --to " + now();
@@ -118,8 +118,8 @@ class CliUndoIT {
         assertEquals(bad, state());
         assertSays(run("012", "undo\n", undo).exits(0), "3, in one transaction");
         assertEquals(good, state());
-        assertSays(trivet(undo).exits(0), "nothing to undo");
-        trivet(redo).exits(0);
+        assertSays(trivet(undo + " --yes").exits(0), "nothing to undo");
+        trivet(redo + " --yes").exits(0);
         assertEquals(bad, state());
     }
 
@@ -127,7 +127,7 @@ class CliUndoIT {
     void theHistoryShowsWhatChanged() {
         trivet("put ~/limit a\nb\nc\nd").exits(0);
         trivet("put ~/limit b\nc\nx\nd").exits(0);
-        trivet("undo ~/limit").exits(0);
+        trivet("undo --yes ~/limit").exits(0);
         assertEquals(
                 """
                 T  undo
@@ -147,26 +147,26 @@ class CliUndoIT {
                 The history has every change since T.
                 """, trivet("history ~/limit").out().replaceAll("\\S+Z", "T").replace(" by (anonymous)", ""));
         assertTrue(trivet("history rules").out().matches("(?s).*" + prefix + " +4 +90m .*"));
-        trivet("history keep ~/ --versions 5").exits(0);
+        trivet("history keep --yes ~/ --versions 5").exits(0);
         assertTrue(trivet("history rules").out().matches("(?s).*" + prefix + " +5 +90m .*"));
-        trivet("history keep !/").exits(0);
+        trivet("history keep --yes !/").exits(0);
         assertTrue(trivet("history rules").out().matches("(?s).*\n!/ .*" + prefix + ".*"), "sorted by prefix");
-        trivet("history stop !/").exits(0);
+        trivet("history stop --yes !/").exits(0);
     }
 
     @Test
     void refusesWhatItCannotDo() {
         assertSays(trivet("history other").exits(5), "trivet history keep");
-        trivet("undo --prefix ~/ --to 1h").exits(5);
-        trivet("undo --prefix ~/").exits(2);
-        assertSays(trivet("undo ~/limi --to " + now()).exits(3), "Check the spelling");
-        trivet("undo --prefix ~/typo/ --to " + now()).exits(3);
+        trivet("undo --yes --prefix ~/ --to 1h").exits(5);
+        trivet("undo --yes --prefix ~/").exits(2);
+        assertSays(trivet("undo --yes ~/limi --to " + now()).exits(3), "Check the spelling");
+        trivet("undo --yes --prefix ~/typo/ --to " + now()).exits(3);
         trivet("delete ~/limit").exits(0);
-        assertSays(trivet("undo ~/limit --to " + now()).exits(0), "nothing to undo");
-        assertSays(trivet("history stop typo/").exits(3), "'trivet history rules' has no prefix 'typo/'");
+        assertSays(trivet("undo --yes ~/limit --to " + now()).exits(0), "nothing to undo");
+        assertSays(trivet("history stop --yes typo/").exits(3), "'trivet history rules' has no prefix 'typo/'");
         trivet("quota remove typo/").exits(3);
         trivet("history keep").exits(2);
-        trivet("history erase ~/limit --versions 1").exits(2);
+        trivet("history erase --yes ~/limit --versions 1").exits(2);
     }
 
     @Test
@@ -174,11 +174,11 @@ class CliUndoIT {
         String time = now();
         IntStream.range(0, 6).forEach(i -> trivet("increment ~/limit").exits(0));
         trivet("put ~/stray x").exits(0);
-        assertSays(trivet("undo --prefix ~/ --to " + time).exits(5), "unknown: ~/limit");
+        assertSays(trivet("undo --yes --prefix ~/ --to " + time).exits(5), "unknown: ~/limit");
         UndoPlan plan = client.planUndo(prefix, true, time).await();
         assertThrows(NotDoneException.class, client.undo(plan, done -> {})::await);
         trivet("get ~/stray").exits(0);
-        assertSays(trivet("undo --prefix ~/ --skip-unknown --to " + time).exits(4), "not undone: ~/limit");
+        assertSays(trivet("undo --yes --prefix ~/ --skip-unknown --to " + time).exits(4), "not undone: ~/limit");
         assertEquals(prefix + "limit\t16\n", trivet("list ~/ --values").out());
     }
 
@@ -186,13 +186,15 @@ class CliUndoIT {
     void halfATransactionNeedsForce() {
         String time = now();
         trivet("txn put ~/limit 10 put ~/b 1 delete ~/absent").exits(0);
-        assertSays(trivet("undo ~/b").exits(5), "covers only 1 of them. It leaves out a key that was written together");
+        assertSays(
+                trivet("undo --yes ~/b").exits(5),
+                "covers only 1 of them. It leaves out a key that was written together");
         assertEquals(List.of(), client.planUndo(prefix, true, time).await().warnings());
         UndoPlan half =
                 client.planUndo(prefix + "b", false, null).await().onlyWrites().inBatches();
         assertThrows(NotDoneException.class, client.undo(half, done -> {})::await);
         assertEquals(newest("limit").time(), newest("b").time());
-        trivet("undo ~/b --force").exits(0);
+        trivet("undo --yes ~/b --force").exits(0);
         trivet("get ~/b").exits(3);
     }
 
@@ -208,7 +210,7 @@ class CliUndoIT {
         trivet("put ~/owned x --ttl 1h").exits(0);
         client.touch(prefix + "limit", Duration.ofHours(1)).await();
         assertEquals("touch", newest("limit").change());
-        assertSays(trivet("undo --prefix ~/ --to " + time).exits(4), "'~/owned' has an expiry");
+        assertSays(trivet("undo --yes --prefix ~/ --to " + time).exits(4), "'~/owned' has an expiry");
         UndoPlan plan = client.planUndo(prefix, true, time).await();
         assertEquals(List.of(prefix + "held"), client.undo(plan, done -> {}).await());
     }
@@ -218,8 +220,8 @@ class CliUndoIT {
         trivet("put ~/limit secret").exits(0);
         trivet("put ~/limit public").exits(0);
         UndoPlan plan = client.planUndo(prefix + "limit", false, null).await();
-        trivet("history stop ~/").exits(0);
-        trivet("history keep ~/").exits(0);
+        trivet("history stop --yes ~/").exits(0);
+        trivet("history keep --yes ~/").exits(0);
         assertFalse(trivet("history ~/limit -o json").out().contains("secret"));
         assertThrows(ConditionFailedException.class, client.undo(plan, done -> {})::await);
     }
@@ -243,7 +245,7 @@ class CliUndoIT {
         List<String> good = state();
         String time = now();
         putMany(9, "x".repeat(1_000_000));
-        CliRun undo = trivet("undo --prefix ~/ --to " + time).exits(0);
+        CliRun undo = trivet("undo --yes --prefix ~/ --to " + time).exits(0);
         assertSays(undo, "'~/0' is too large to keep");
         assertSays(undo, "too large to be atomic");
         assertEquals(good, state());
@@ -287,7 +289,7 @@ class CliUndoIT {
         putMany(600, "good");
         List<String> good = state();
         String time = now();
-        trivet("delete --prefix ~/").exits(0);
+        trivet("delete --yes --prefix ~/").exits(0);
         UndoPlan plan = client.planUndo(prefix, true, time).await();
         assertFalse(plan.atomic());
         List<Integer> progress = new CopyOnWriteArrayList<>();
@@ -306,12 +308,12 @@ class CliUndoIT {
         trivet("put ~/0 public").exits(0);
         trivet("delete ~/9").exits(0);
         assertTrue(trivet("history ~/9 -o json").out().contains("secret"));
-        assertSays(trivet("history erase ~/misspelt").exits(0), "no history to erase");
-        assertSays(trivet("history erase --prefix ~/misspelt").exits(0), "no history to erase");
+        assertSays(trivet("history erase --yes ~/misspelt").exits(0), "no history to erase");
+        assertSays(trivet("history erase --yes --prefix ~/misspelt").exits(0), "no history to erase");
         trivet("delete ~/8").exits(0);
-        assertTrue(trivet("history erase ~/8 -o json").json().getBoolean("had_history"));
-        assertSays(trivet("history erase ~/8").exits(0), "no history to erase");
-        assertTrue(trivet("history erase --prefix ~/ -o json").json().getBoolean("had_history"));
+        assertTrue(trivet("history erase --yes ~/8 -o json").json().getBoolean("had_history"));
+        assertSays(trivet("history erase --yes ~/8").exits(0), "no history to erase");
+        assertTrue(trivet("history erase --yes --prefix ~/ -o json").json().getBoolean("had_history"));
         assertFalse(trivet("history ~/9 -o json").out().contains("secret"));
         assertFalse(trivet("history ~/0 -o json").out().contains("secret"));
         assertEquals("public", trivet("get ~/0").out());

@@ -156,7 +156,8 @@ class BackupIT {
                 .says("20200102T000000Z.backup is the newest intact backup.");
         run("trivet restore backups/ --prefix shop/").exits(4).says("'shop/changed'");
         Waits.awaitInCluster(() -> client.get("shop/brief").await().isEmpty());
-        String overwrite = "trivet restore backups/ --prefix shop/ --existing overwrite --skip shop/cache/ -o json";
+        String overwrite =
+                "trivet restore backups/ --prefix shop/ --existing overwrite --skip shop/cache/ --yes -o json";
         JsonObject planned = run(overwrite + " --dry-run").json();
         assertEquals(List.of(1, 1, 1, 1), counts(planned, "created", "overwritten", "locks", "skipped"));
         assertEquals(List.of("shop/added", "shop/changed"), keys("shop/"));
@@ -286,7 +287,7 @@ class BackupIT {
         return run("""
                 trivet() {
                   case $1 in
-                    local) command trivet "$@" --data "$data" ;;
+                    local) command trivet "$@" --yes --data "$data" ;;
                     recover) command trivet "$@" --confirm "$id" ;;
                     *) command trivet "$@" ;;
                   esac

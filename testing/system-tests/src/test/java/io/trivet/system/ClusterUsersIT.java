@@ -48,7 +48,7 @@ class ClusterUsersIT {
                         CompletableFuture.supplyAsync(() -> addUser("other", "--cluster"));
                 String shop = addUser("shop", "--cluster");
                 awaitStatus(200, concurrent.join());
-                shell.run(TRIVET, "users", "remove", "former", "--cluster");
+                shell.run(TRIVET, "users", "remove", "former", "--cluster", "--yes");
                 awaitStatus(401, former);
                 revokeAndRestore(shop);
                 Waits.within(LIMIT).untilAsserted(() -> {
@@ -110,7 +110,7 @@ class ClusterUsersIT {
         AssertionError refused =
                 assertThrows(AssertionError.class, () -> shell.run(TRIVET, "restore", backup, "--users"));
         assertTrue(refused.getMessage().contains("has other users"), refused::getMessage);
-        shell.run(TRIVET, "restore", backup, "--users", "--existing", "overwrite");
+        shell.run(TRIVET, "restore", backup, "--users", "--existing", "overwrite", "--yes");
         awaitStatus(200, token);
     }
 

@@ -117,7 +117,7 @@ class ImpairedWorkerIT {
     }
 
     private void scrubsDuringAFailover() {
-        assertContains(failureOf("scrub", "--resolve"), "Nothing was changed. To go on, add: --confirm");
+        assertContains(failureOf("scrub", "--resolve"), "Nothing was changed. To carry out this plan, add --yes");
         cluster.killDirectly("w3");
         String result = failureOf("scrub");
         assertContains(result, "Scrubbed 3 of 3 partitions");

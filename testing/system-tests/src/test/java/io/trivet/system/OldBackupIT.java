@@ -42,7 +42,7 @@ class OldBackupIT {
                 run("trivet import copy/ <\"$samples/export.json\"");
                 assertEquals(sample("export.json"), run("trivet export copy/"));
 
-                run("trivet restore \"$samples/shop.backup\" --users");
+                run("trivet restore \"$samples/shop.backup\" --users --yes");
                 Waits.within(LIMIT).untilAsserted(() -> {
                     String user = run("trivet whoami --token-file \"$samples/shop.token\" --output json");
                     assertTrue(user.contains(USER), user);

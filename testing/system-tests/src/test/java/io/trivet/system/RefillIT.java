@@ -65,7 +65,7 @@ class RefillIT {
     }
 
     private void refusesWithoutConfirmationOrQuorum() {
-        assertFails("you did not confirm", this::refill);
+        assertFails("add --yes", this::refill);
         cluster.killDirectly("w2");
         assertFails("no quorum without w1, w2", () -> refill("--yes"));
         cluster.run("start", "w2");

@@ -119,7 +119,7 @@ class UndoIT {
         ann.expect(403, w1, "POST /v1/txn {'operations':[{'op':'revert','key':'app/other','from':1,'to':0}]}");
         ann.expect(403, w1, "DELETE /v1/history-rules?prefix=app/");
         ann.expect(403, w1, "DELETE /v1/history/app/ann/n");
-        trivet("history erase app/ann/n --load-balancer").exits(0);
+        trivet("history erase --yes app/ann/n --load-balancer").exits(0);
         assertFalse(ann.expect(200, w1, "GET /v1/history/app/ann/n").text().contains("value"));
         SecuredNode node = SecuredNode.allOf(cluster).get(0);
         Waits.awaitThat(() -> node.read(SecuredNode.AUDIT_FILE)
@@ -134,24 +134,27 @@ class UndoIT {
         ann.expect(200, w1, "POST /v1/locks/former?prefix=app/ann/&lease=1h");
         ann.expect(200, consul, "PUT /v1/kv/app/ann/resigned?acquire=" + session + " me");
         Instant time = Instant.now();
-        trivet("delete app/ann/former").exits(0);
+        trivet("delete --yes app/ann/former").exits(0);
         ann.expect(200, consul, "PUT /v1/kv/app/ann/resigned?release=" + session + " nobody");
         ann.expect(200, w1, "POST /v1/locks/held?prefix=app/ann/&lease=1h");
         ann.expect(200, consul, "PUT /v1/kv/app/ann/leader?acquire=" + session + " me");
         String before = trivet("list app/ -o json").output();
-        trivet("undo --prefix app/ --to " + time).exits(4).says("Skipped, so not undone: app/ann/leader");
+        trivet("undo --yes --prefix app/ --to " + time).exits(4).says("Skipped, so not undone: app/ann/leader");
         assertEquals(before, trivet("list app/ -o json").output());
     }
 
     /** An existing rule can change, but a new one must wait (rule new-history-needs-all-replicas). */
     private void keepWhileANodeIsPaused() throws IOException {
         cluster.pause(List.of("w3"));
-        trivet("history keep app/ --versions 20").exits(0);
+        // Only a request that comes before the worker counts as down stores the rule.
         String problem = operator.expect(504, w1, "PUT /v1/history-rules?prefix=many/&timeout=5s")
                 .text();
         assertTrue(problem.contains("The new rule for 'many/' needs all workers"), problem);
         cluster.unpause(List.of("w3"));
         trivet("history keep many/").exits(0);
+        cluster.pause(List.of("w3"));
+        trivet("history keep app/ --versions 20").exits(0);
+        cluster.unpause(List.of("w3"));
     }
 
     /** The keys go through the node that was paused. Another node is paused during the second undo. */
@@ -160,16 +163,16 @@ class UndoIT {
         IntStream.range(0, MANY_KEYS)
                 .forEach(i -> keys.add(JsonObject.of("key", "" + i, "type", "text/plain", "text", "value " + i)));
         Files.writeString(directory.resolve("keys.json"), keys.encode());
-        trivet("import many/ <keys.json --load-balancer --url https://127.0.0.1:"
+        trivet("import --yes many/ <keys.json --load-balancer --url https://127.0.0.1:"
                         + cluster.node("w3").port())
                 .exits(0);
         Instant time = Instant.now();
         String good = trivet("list many/ --values").output();
         assertEquals(MANY_KEYS, good.lines().count());
         for (boolean pause : TestRun.SHORT ? List.of(false) : List.of(false, true)) {
-            trivet("delete --prefix many/").exits(0);
+            trivet("delete --yes --prefix many/").exits(0);
             Instant start = Instant.now();
-            ShellRun undo = trivet("undo --prefix many/ --to " + time).awaitMessage(" of " + MANY_KEYS);
+            ShellRun undo = trivet("undo --yes --prefix many/ --to " + time).awaitMessage(" of " + MANY_KEYS);
             if (pause) {
                 cluster.pause(List.of("w2"));
             }

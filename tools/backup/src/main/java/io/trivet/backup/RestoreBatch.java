@@ -12,6 +12,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Restores some keys. After any failure it reads the key again, and so it also resolves an unknown outcome. A key is
@@ -43,6 +45,7 @@ final class RestoreBatch {
     private final Vertx vertx;
     private final TrivetClient client;
     private final Existing existing;
+    private final Predicate<BackupEntry> mayOverwrite;
     private final boolean dryRun;
     private final RestoreCounts counts;
     private List<BackupEntry> failed;
@@ -54,7 +57,14 @@ final class RestoreBatch {
         }
     }
 
-    RestoreBatch(Vertx vertx, TrivetClient client, Existing existing, boolean dryRun, RestoreCounts counts) {
+    RestoreBatch(
+            Vertx vertx,
+            TrivetClient client,
+            Existing existing,
+            Predicate<BackupEntry> mayOverwrite,
+            boolean dryRun,
+            RestoreCounts counts) {
+        this.mayOverwrite = mayOverwrite;
         this.vertx = vertx;
         this.client = client;
         this.existing = existing;
@@ -101,7 +111,7 @@ final class RestoreBatch {
                 if (fate == Fate.CREATED) {
                     writes.add(Write.create(entry));
                 } else if (fate == Fate.OVERWRITTEN) {
-                    writes.add(new Write(entry, fate, LockKeys.whileFree(found.orElseThrow())));
+                    writes.add(new Write(entry, fate, conditionToOverwrite(found.orElseThrow())));
                 } else {
                     finish(entry, fate);
                 }
@@ -110,24 +120,40 @@ final class RestoreBatch {
         return writes;
     }
 
+    private WriteOptions conditionToOverwrite(KeyValue current) {
+        return existing == Existing.KEEP_NEWER
+                ? new WriteOptions().setIfMatch(current.etag())
+                : LockKeys.whileFree(current);
+    }
+
     private Fate fateOf(BackupEntry entry, Optional<KeyValue> found) {
         if (found.isEmpty()) {
             return Fate.CREATED;
         }
         KeyValue current = found.get();
-        if (existing == Existing.OVERWRITE && LockKeys.isHeld(current)) {
-            return Fate.LOCKS;
-        }
+        Instant savedEnd = Objects.requireNonNullElse(entry.expiresAt(), Instant.MAX);
+        Instant currentEnd = current.expiresAt().orElse(Instant.MAX);
+        // A renewal loses nothing, but a key that expires sooner is not as in the backup.
         boolean same = entry.type().equals(LockKeys.withoutHolder(current.contentType()))
-                && Arrays.equals(entry.value(), current.value());
+                && Arrays.equals(entry.value(), current.value())
+                && (existing == Existing.OVERWRITE ? currentEnd.equals(savedEnd) : !currentEnd.isBefore(savedEnd));
+        if (same) {
+            return Fate.UNCHANGED;
+        }
+        boolean newer = current.version() > entry.version();
         return switch (existing) {
-            case FAIL -> same ? Fate.UNCHANGED : Fate.CONFLICTING;
-            case KEEP -> same ? Fate.UNCHANGED : Fate.KEPT;
-            case OVERWRITE ->
-                same && Objects.equals(entry.expiresAt(), current.expiresAt().orElse(null))
-                        ? Fate.UNCHANGED
-                        : Fate.OVERWRITTEN;
+            case FAIL -> Fate.CONFLICTING;
+            case KEEP -> newer ? Fate.KEPT : Fate.OUTDATED;
+            case KEEP_NEWER -> newer ? Fate.KEPT : overwriteIfAllowed(entry, current);
+            case OVERWRITE -> overwriteIfAllowed(entry, current);
         };
+    }
+
+    private Fate overwriteIfAllowed(BackupEntry entry, KeyValue current) {
+        if (LockKeys.isHeld(current)) {
+            return Fate.HELD;
+        }
+        return mayOverwrite.test(entry) ? Fate.OVERWRITTEN : Fate.CONFLICTING;
     }
 
     private void write(List<Write> writes) {

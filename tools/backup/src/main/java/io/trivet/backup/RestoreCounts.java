@@ -8,7 +8,10 @@ import java.util.stream.LongStream;
 
 /** Counts what a restore does with the keys of a backup. This class is thread-safe. */
 public final class RestoreCounts {
-    private static final int NAMED_KEYS = 5;
+    private static final int NAMED_KEYS = 10;
+
+    /** A dry run lists this many. */
+    private static final int KEPT_NAMES = 10_000;
 
     /** The fate of one key. */
     public enum Fate {
@@ -16,12 +19,16 @@ public final class RestoreCounts {
         OVERWRITTEN,
         /** The cluster already has the key as it is in the backup. */
         UNCHANGED,
-        /** The key exists with another value, and stays. */
+        /** The key exists with another value and a higher version, and stays. */
         KEPT,
+        /** The key stays too, but its version shows that it has lost writes of the backup, or was created again. */
+        OUTDATED,
         /** The key exists with another value, which fails the restore. */
         CONFLICTING,
         /** The cluster does not accept the key, which fails the restore at its end. */
         REJECTED,
+        /** The key should be overwritten, but is locked. This also fails the restore at its end. */
+        HELD,
         EXPIRED,
         /** The key belongs to a lock, a semaphore or an election. */
         LOCKS,
@@ -35,7 +42,7 @@ public final class RestoreCounts {
     private long keysWithFurtherVersions;
 
     synchronized void add(Fate fate, String key) {
-        if (++counts[fate.ordinal()] <= NAMED_KEYS) {
+        if (++counts[fate.ordinal()] <= KEPT_NAMES) {
             named.computeIfAbsent(fate, first -> new ArrayList<>()).add(key);
         }
     }
@@ -65,8 +72,14 @@ public final class RestoreCounts {
         return LongStream.of(counts).sum();
     }
 
+    public synchronized List<String> firstKeys(Fate fate) {
+        return List.copyOf(named.getOrDefault(fate, List.of()));
+    }
+
     /** Names the first keys with this fate, for a message. There must be one. */
     synchronized String someKeys(Fate fate) {
-        return "'" + String.join("', '", named.get(fate)) + "'" + (of(fate) > NAMED_KEYS ? " and more" : "");
+        List<String> first = named.get(fate).stream().limit(NAMED_KEYS).toList();
+        return "'" + String.join("', '", first) + "'"
+                + (of(fate) > NAMED_KEYS ? " and more, which --dry-run lists" : "");
     }
 }

@@ -3,6 +3,7 @@ package io.trivet.backup;
 import io.trivet.api.KeyPage;
 import io.trivet.api.ListOptions;
 import io.trivet.api.TrivetException;
+import io.trivet.api.impl.Plurals;
 import io.trivet.backup.BackupException.Kind;
 import io.trivet.backup.RestoreCounts.Fate;
 import io.trivet.backup.RestoreOptions.Existing;
@@ -16,15 +17,18 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -37,11 +41,17 @@ public final class RestoreJob {
     private static final int BATCH_BYTES = 512 << 10;
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
     private static final String CONSOLE_PREFIX = "trivet-console/";
+    private static final String CONFLICTS = "The cluster has %s with another value or an earlier expiry than in the"
+            + " backup: %s. Choose --existing keep or --existing overwrite.";
 
     private final Vertx vertx;
     private final TrivetClient client;
     private final RestoreOptions options;
     private final ProgressListener progress;
+
+    /** The places in the file of the keys that the plan overwrites. A key that changes later is not overwritten. */
+    private final BitSet plannedOverwrites = new BitSet();
+
     private long selectedKeys;
     private Duration clusterClockLead = Duration.ZERO;
 
@@ -56,13 +66,13 @@ public final class RestoreJob {
     }
 
     /**
-     * A dry run returns its counts even if keys conflict; see {@link #requireNoConflicts}. A restore returns them even
-     * if the cluster rejects keys; see {@link #requireNoRejections}.
+     * Returns the counts even if the restore is not complete; see {@link #requireComplete}.
      *
+     * @param confirm gets the plan of a restore that would overwrite keys, and throws to stop it
      * @throws BackupException if the restore fails
      * @throws TrivetException if the cluster is unreachable or refuses the user; no key has changed then
      */
-    public Result run(BackupLocation location) {
+    public Result run(BackupLocation location, Consumer<Result> confirm) {
         // An unreachable cluster must fail now, and not after a large file has been verified.
         JsonObject caller = client.admin().whoami().await();
         BackupSource source;
@@ -76,54 +86,74 @@ public final class RestoreJob {
                 requireAllowedPlan(caller, backup.contents().header());
                 return new Result(backup, new Pass(true, empty).run(source), empty);
             }
-            if (options.existing() == Existing.FAIL && !empty) {
-                requireNoConflicts(new Pass(true, false).run(source));
+            if (options.existing() != Existing.KEEP && !empty) {
+                RestoreCounts planned = new Pass(true, false).run(source);
+                requireNone(planned, Fate.CONFLICTING, Kind.CONFLICT, CONFLICTS);
+                if (planned.of(Fate.OVERWRITTEN) > 0) {
+                    progress.note("The backup is " + backup.path() + ", from "
+                            + backup.contents().header().moment() + ".");
+                    confirm.accept(new Result(backup, planned, false));
+                }
             }
             raiseFencingNumbers(backup.contents().header());
         } catch (BackupException failure) {
             throw failure.followedBy("No key was changed.");
         }
+        return new Result(backup, write(source, backup, empty), empty);
+    }
+
+    private RestoreCounts write(BackupSource source, StoredBackup backup, boolean empty) {
         Pass writing = new Pass(false, empty);
         try {
-            requireNoConflicts(writing.run(source));
-            return new Result(backup, writing.counts, empty);
+            RestoreCounts counts = writing.run(source);
+            requireNone(counts, Fate.CONFLICTING, Kind.INCOMPLETE, "Clients have written %s meanwhile: %s.");
+            return counts;
         } catch (BackupException | TrivetException failure) {
+            // A folder could have a newer backup by then, with only the keys that are restored so far.
             throw new BackupException(
                     Kind.INCOMPLETE,
                     String.format(
                             Locale.ROOT,
                             "The restore is incomplete: it has stopped after %,d of %,d keys. %s"
-                                    + " Once the cause is gone, run the command again to continue.",
+                                    + " Once the cause is gone, run the command again with the file %s.",
                             writing.counts.total(),
                             selectedKeys,
-                            failure.getMessage()));
+                            failure.getMessage(),
+                            backup.path()));
         }
     }
 
-    public static void requireNoConflicts(RestoreCounts counts) {
-        long conflicts = counts.of(Fate.CONFLICTING);
-        if (conflicts > 0) {
-            throw new BackupException(
-                    Kind.CONFLICT,
-                    String.format(
-                            Locale.ROOT,
-                            "%,d %s another value than in the backup: %s."
-                                    + " Choose --existing keep or --existing overwrite.",
-                            conflicts,
-                            conflicts == 1 ? "key exists with" : "keys exist with",
-                            counts.someKeys(Fate.CONFLICTING)));
+    /** @throws BackupException unless every key is, or would be, at least as new as in the backup */
+    public static void requireComplete(Result result, boolean dryRun) {
+        RestoreCounts counts = result.counts();
+        Kind kind = dryRun ? Kind.CONFLICT : Kind.INCOMPLETE;
+        String start = dryRun ? "The restore would be incomplete: " : "The restore is incomplete: ";
+        requireNone(counts, Fate.CONFLICTING, kind, CONFLICTS);
+        try {
+            requireNone(
+                    counts,
+                    Fate.REJECTED,
+                    kind,
+                    start + "the cluster has rejected %s: %s. Remove the cause, or use --skip.");
+            requireNone(counts, Fate.HELD, kind, start + "it leaves out %s with a lock: %s.");
+            requireNone(
+                    counts,
+                    Fate.OUTDATED,
+                    kind,
+                    start + "it keeps %s with a version that is not newer than the backup's: %s. Such a key has lost"
+                            + " writes, or was deleted and created again, so check each. --existing keep-newer"
+                            + " overwrites them, except those that you name with --skip.");
+        } catch (BackupException failure) {
+            String rejection = counts.lastRejection().isEmpty() ? "" : " The last error was: " + counts.lastRejection();
+            throw failure.followedBy("Name the file " + result.backup().path() + " when you try again." + rejection);
         }
     }
 
-    public static void requireNoRejections(RestoreCounts counts) {
-        long rejected = counts.of(Fate.REJECTED);
-        if (rejected > 0) {
+    /** @param message has places for the number of the keys and for their names */
+    private static void requireNone(RestoreCounts counts, Fate fate, Kind kind, String message) {
+        if (counts.of(fate) > 0) {
             throw new BackupException(
-                    Kind.INCOMPLETE,
-                    "The restore is incomplete: the cluster has rejected " + rejected
-                            + (rejected == 1 ? " key: " : " keys: ")
-                            + counts.someKeys(Fate.REJECTED) + ". All other keys are restored. Remove the cause or"
-                            + " use --skip, and run the command again. The last error was: " + counts.lastRejection());
+                    kind, message.formatted(Plurals.count(counts.of(fate), "key"), counts.someKeys(fate)));
         }
     }
 
@@ -217,8 +247,9 @@ public final class RestoreJob {
         private final RestoreCounts counts = new RestoreCounts();
         private final ExecutorService threads = Executors.newFixedThreadPool(PARALLEL_BATCHES);
         private final Queue<CompletableFuture<Void>> unfinished = new ArrayDeque<>();
-        private List<BackupEntry> batch = new ArrayList<>();
+        private Map<BackupEntry, Integer> batch = new LinkedHashMap<>();
         private long batchBytes;
+        private int place;
 
         Pass(boolean dryRun, boolean targetEmpty) {
             this.dryRun = dryRun;
@@ -238,6 +269,7 @@ public final class RestoreJob {
         }
 
         private void add(BackupEntry entry) {
+            place++;
             if (!entry.key().startsWith(options.prefix())) {
                 return;
             }
@@ -253,7 +285,7 @@ public final class RestoreJob {
             }
             String type = LockKeys.withoutHolder(shown.type());
             // A waiting batch must not hold the further versions, because its limit does not count them.
-            batch.add(new BackupEntry(shown.key(), shown.version(), shown.expiryMillis(), type, shown.value()));
+            batch.put(new BackupEntry(shown.key(), shown.version(), shown.expiryMillis(), type, shown.value()), place);
             batchBytes += shown.key().length() + shown.type().length() + shown.value().length;
             if (batch.size() == BATCH_KEYS || batchBytes >= BATCH_BYTES) {
                 send();
@@ -263,11 +295,23 @@ public final class RestoreJob {
         }
 
         private void send() {
-            List<BackupEntry> entries = batch;
-            RestoreBatch sender = new RestoreBatch(vertx, client, options.existing(), dryRun, counts);
+            Map<BackupEntry, Integer> places = batch;
+            List<BackupEntry> entries = List.copyOf(places.keySet());
+            RestoreBatch sender = new RestoreBatch(
+                    vertx, client, options.existing(), entry -> planOverwrite(places.get(entry)), dryRun, counts);
             unfinished.add(CompletableFuture.runAsync(() -> sender.run(entries, targetEmpty), threads));
-            batch = new ArrayList<>();
+            batch = new LinkedHashMap<>();
             batchBytes = 0;
+        }
+
+        /** Returns whether the plan overwrites this key. Only a pass without writes can add it to the plan. */
+        private boolean planOverwrite(int placeOfKey) {
+            synchronized (plannedOverwrites) {
+                if (dryRun) {
+                    plannedOverwrites.set(placeOfKey);
+                }
+                return plannedOverwrites.get(placeOfKey);
+            }
         }
 
         private void awaitBatches(int mayRemain) {

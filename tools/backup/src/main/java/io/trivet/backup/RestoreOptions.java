@@ -14,11 +14,13 @@ public record RestoreOptions(String prefix, List<String> skip, Existing existing
     public enum Existing {
         FAIL,
         KEEP,
+        /** Overwrites only the keys that are not newer than in the backup. */
+        KEEP_NEWER,
         OVERWRITE;
 
         @Override
         public String toString() {
-            return name().toLowerCase(Locale.ROOT);
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
 }

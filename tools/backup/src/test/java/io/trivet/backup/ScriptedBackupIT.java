@@ -115,7 +115,7 @@ class ScriptedBackupIT implements ProgressListener {
     void aRestoreRefusesAClusterWhoseClockIsBeforeTheBackup() {
         backUpOneKey("a=1");
         RestoreJob job = new RestoreJob(vertx, client, new RestoreOptions("", List.of(), Existing.FAIL, false), this);
-        BackupException failure = assertThrows(BackupException.class, () -> job.run(file));
+        BackupException failure = assertThrows(BackupException.class, () -> job.run(file, plan -> {}));
         assertEquals(Kind.CLUSTER, failure.kind());
         assertTrue(failure.getMessage().contains("correct the clocks"), failure::getMessage);
     }
@@ -125,18 +125,18 @@ class ScriptedBackupIT implements ProgressListener {
         RestoreJob job = new RestoreJob(vertx, client, new RestoreOptions("", List.of("a"), Existing.FAIL, true), this);
         user = JsonObject.of("role", "operator", "read", List.of(""), "write", List.of("a"));
         backUpOneKey("a=1");
-        assertEquals(1, job.run(file).counts().total());
+        assertEquals(1, job.run(file, plan -> {}).counts().total());
 
         Buffer end = JsonObject.of("moment", "2027-01-05T03:00:00Z", "plan_version", 2)
                 .toBuffer();
         script.add(request ->
                 start(request, "a=1").onComplete(sent -> request.response().end(frame('E', end))));
         backUp();
-        BackupException failure = assertThrows(BackupException.class, () -> job.run(file));
+        BackupException failure = assertThrows(BackupException.class, () -> job.run(file, plan -> {}));
         assertTrue(failure.getMessage().contains("an operator with all keys"), failure::getMessage);
 
         user = user.copy().put("write", List.of(""));
-        assertEquals(1, job.run(file).counts().total());
+        assertEquals(1, job.run(file, plan -> {}).counts().total());
     }
 
     @Test
@@ -146,8 +146,8 @@ class ScriptedBackupIT implements ProgressListener {
         Files.writeString(directory.resolve("trivet-20270102T000000Z.backup"), "text");
         BackupLocation folder = BackupLocation.parse(directory.toString(), Map.of());
         RestoreJob job = new RestoreJob(vertx, client, new RestoreOptions("", List.of(), Existing.FAIL, false), this);
-        String message =
-                assertThrows(BackupException.class, () -> job.run(folder)).getMessage();
+        String message = assertThrows(BackupException.class, () -> job.run(folder, plan -> {}))
+                .getMessage();
         assertTrue(message.endsWith("01T000000Z.backup is the newest intact backup. No key was changed."), message);
     }
 

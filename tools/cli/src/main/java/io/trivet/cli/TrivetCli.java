@@ -143,7 +143,7 @@ public final class TrivetCli {
                 return remote.execute(runtime, environment, streams);
             }
             if (path.size() > 1 && path.get(1).getCommand() instanceof UsersCommand users) {
-                users.useRuntime(runtime, environment);
+                users.useRuntime(runtime, environment, streams);
             }
             return command instanceof BackupFileCommand offline
                     ? offline.execute(streams)
@@ -212,7 +212,7 @@ public final class TrivetCli {
         return parent != null && parent.getSubcommands().containsKey(arguments.get(2));
     }
 
-    private CommandLine allCommands() {
+    CommandLine allCommands() {
         CommandLine root = new CommandLine(this);
         root.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, help -> new CommandGroups(help).render());
         String version = TrivetCli.class.getPackage().getImplementationVersion();

@@ -80,7 +80,7 @@ final class LoginTest {
         String other = "http://" + listen(new HttpServerOptions(), this::serveNode);
         assertEquals("null", tokenOf("locks --url " + other));
         assertEquals("null", tokenOf("locks --url " + node + "," + other));
-        LoginFile otherAuthority = new LoginFile(file, List.of(node), List.of("/other/ca.crt", ""));
+        LoginFile otherAuthority = new LoginFile(file, List.of(node), List.of(), List.of("/other/ca.crt", ""));
         assertTrue(otherAuthority.read().isEmpty());
         environment.put("TRIVET_TOKEN", "mine");
         assertEquals("Bearer mine", tokenOf("locks"));
@@ -90,6 +90,25 @@ final class LoginTest {
         assertFalse(Files.readString(file).contains("refresh-"));
         assertEquals("null", tokenOf("locks"));
         run(3, "logout");
+    }
+
+    @Test
+    void aSignInAtOneNodeWinsOverTheClientFileForAllNodes() throws IOException {
+        String other = "http://" + listen(new HttpServerOptions(), this::serveNode);
+        run(0, login);
+        environment.remove("TRIVET_URL");
+        Path emergency = Files.writeString(file.resolveSibling("admin.token"), "emergency");
+        Files.writeString(
+                file.resolveSibling("client.json"),
+                JsonObject.of("urls", List.of(node, other), "token_file", "admin.token")
+                        .encode());
+
+        assertEquals("Bearer access-1", tokenOf("locks"));
+        assertEquals("Bearer access-1", tokenOf("locks --url " + other));
+        tokenEndpoint = request -> request.response().setStatusCode(400).end();
+        makePast("expires_at");
+        assertTrue(run(5, "locks").contains("add: --token-file " + emergency.toRealPath()));
+        assertEquals("Bearer emergency", tokenOf("locks --token-file " + emergency));
     }
 
     @Test
@@ -108,10 +127,10 @@ final class LoginTest {
     @Test
     void aTokenLastsUntilItExpiresWhileTheProviderIsDown() throws IOException {
         run(0, login);
-        tokenEndpoint = request -> request.response().setStatusCode(503).end("<html>Maintenance</html>");
-
         makePast("renew_at");
-        assertEquals("Bearer access-1", tokenOf("locks"));
+        assertEquals("Bearer access-1", tokenOf("locks"), "A short command must not wait for the provider.");
+
+        tokenEndpoint = request -> request.response().setStatusCode(503).end("<html>Maintenance</html>");
         makePast("expires_at");
         String message = run(5, "locks");
         assertTrue(
@@ -128,12 +147,12 @@ final class LoginTest {
     @Test
     void aRunningCommandRenewsItsToken() {
         run(0, login);
-        LoginFile saved = new LoginFile(file, List.of(node), List.of("", ""));
+        LoginFile saved = new LoginFile(file, List.of(node), List.of(), List.of("", ""));
         Login first = saved.read().orElseThrow();
         long soon = System.currentTimeMillis() + 200;
         Login brief = new Login(first.provider(), first.accessToken(), first.refreshToken(), soon, soon);
         RenewingToken token =
-                new RenewingToken(saved, saved.update(old -> Optional.of(brief)).orElseThrow());
+                new RenewingToken(saved, saved.update(old -> Optional.of(brief)).orElseThrow(), "");
 
         Awaitility.await()
                 .until(() -> Future.<String>future(result ->
@@ -144,7 +163,7 @@ final class LoginTest {
 
     @Test
     void noRequestLeavesTheProviderOrItsEncryption() {
-        assertTrue(run(5, "login").contains("SSL"));
+        assertTrue(run(5, "login").contains("--provider-cacert"));
         assertTrue(run(2, "login --url http://192.0.2.1:8000").contains("needs https://"));
 
         tokenEndpoint = request -> request.response()

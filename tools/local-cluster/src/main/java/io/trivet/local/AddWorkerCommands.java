@@ -1,15 +1,20 @@
 package io.trivet.local;
 
 import io.trivet.api.ClusterStatus;
+import io.trivet.api.ClusterVerdict;
+import io.trivet.cli.terminal.CommandPlan;
+import io.trivet.cli.terminal.Confirmation;
 import io.trivet.local.cluster.ClusterDirectory;
 import io.trivet.local.cluster.ClusterSpec;
 import io.trivet.local.cluster.LocalCluster;
 import io.trivet.local.cluster.ManagedProcess;
 import io.trivet.local.cluster.NodeSpec;
 import io.trivet.local.tools.UserError;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -134,6 +139,9 @@ final class AddWorkerCommands {
         @Option(names = "-d", description = "Lets the copying continue in the background.")
         private boolean background;
 
+        @Mixin
+        private Confirmation confirmation;
+
         @Override
         int run() {
             List<NodeSpec> workers = context.workers(names);
@@ -144,6 +152,7 @@ final class AddWorkerCommands {
             NodeSpec worker = workers.get(0);
             warnOfIgnoredSettings();
             try (LocalClient client = LocalClient.of(context.cluster())) {
+                confirm(confirmation, "replace", plan(worker.name(), client));
                 ClusterStatus overview = client.overview();
                 awaitSafeToDelete(worker.name(), overview, client);
                 directory.withLock(() -> restartEmpty(worker));
@@ -156,6 +165,15 @@ final class AddWorkerCommands {
                 }
             }
             return 0;
+        }
+
+        private CommandPlan plan(String name, LocalClient client) {
+            JsonObject cluster = client.call(trivet -> trivet.admin().cluster());
+            return CommandPlan.of(true, "This deletes the database of " + name + ", once the others have all keys.")
+                    .and(ClusterVerdict.of(cluster.getMap()).damagedWorkers().stream()
+                            .filter(other -> !other.equals(name))
+                            .map(other -> "Warning: " + other + " is damaged, and " + name
+                                    + " may have the only good copy of some keys."));
         }
 
         /** Returns once the other workers hold all data, and fails if they cannot. */

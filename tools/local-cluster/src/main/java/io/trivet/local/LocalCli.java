@@ -3,6 +3,7 @@ package io.trivet.local;
 import io.trivet.api.TrivetException;
 import io.trivet.auth.UsersFileException;
 import io.trivet.cli.connection.CliRuntime;
+import io.trivet.cli.terminal.CliFailure;
 import io.trivet.local.cluster.ClusterDirectory;
 import io.trivet.local.cluster.NodeCommandLine;
 import io.trivet.local.tools.Cancellation;
@@ -64,6 +65,9 @@ public final class LocalCli {
                         .map(command -> command.execute(
                                 new CommandContext(command.data(), program, terminal, cancellation, nodeCommandLine)))
                         .orElse(0);
+            } catch (CliFailure unconfirmed) {
+                terminal.printError(unconfirmed.getMessage());
+                return unconfirmed.exitCode() == CliFailure.DRY_RUN ? 0 : UserError.EXIT_FAILED;
             } catch (TrivetException | UsersFileException failure) {
                 throw new UserError(failure.getMessage());
             }

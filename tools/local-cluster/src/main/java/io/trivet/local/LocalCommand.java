@@ -1,5 +1,8 @@
 package io.trivet.local;
 
+import io.trivet.cli.terminal.CommandPlan;
+import io.trivet.cli.terminal.Confirmation;
+import io.trivet.cli.terminal.StandardStreams;
 import io.trivet.local.cluster.BackgroundLauncher;
 import io.trivet.local.cluster.ClusterDirectory;
 import io.trivet.local.tools.CliSupport;
@@ -8,6 +11,7 @@ import io.trivet.local.tools.UserError;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -68,6 +72,15 @@ abstract class LocalCommand {
         directory = context.directory();
         terminal = context.terminal();
         return run();
+    }
+
+    /** Ends the command unless it may go on. */
+    final void confirm(Confirmation confirmation, String word, CommandPlan plan) {
+        String terminals = System.getProperty("trivet.terminals", "");
+        confirmation.require(
+                new StandardStreams(System.in, terminal.out(), terminal.err(), terminals, true),
+                word,
+                () -> plan.and(Stream.of("The cluster is in " + directory.path() + ".")));
     }
 
     /** Call this method in each command that starts nodes. */

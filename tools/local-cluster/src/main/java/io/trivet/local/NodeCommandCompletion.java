@@ -1,8 +1,8 @@
 package io.trivet.local;
 
 import io.trivet.cli.CompletionProvider;
+import io.trivet.refill.RefillCommand;
 import io.trivet.server.NodeMain;
-import io.trivet.worker.RefillCommand;
 import java.util.Map;
 import picocli.CommandLine;
 

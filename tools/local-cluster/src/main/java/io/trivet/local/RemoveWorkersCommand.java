@@ -2,12 +2,16 @@ package io.trivet.local;
 
 import io.trivet.api.ClusterStatus;
 import io.trivet.api.TrivetException;
+import io.trivet.api.impl.Plurals;
+import io.trivet.cli.terminal.CommandPlan;
+import io.trivet.cli.terminal.Confirmation;
 import io.trivet.local.cluster.ClusterSpec;
 import io.trivet.local.cluster.NodeSpec;
 import io.trivet.local.tools.UserError;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Does what {@code trivet drain} and {@code trivet remove} do, and then deletes the processes and files of workers. */
@@ -21,6 +25,9 @@ final class RemoveWorkersCommand extends LocalCommand {
 
     @Parameters(arity = "1..*", paramLabel = "WORKER", description = "A worker, such as w2.")
     private List<String> names;
+
+    @Mixin
+    private Confirmation confirmation;
 
     private LocalClient client;
 
@@ -46,6 +53,14 @@ final class RemoveWorkersCommand extends LocalCommand {
         workers.stream()
                 .filter(worker -> !alive.contains(worker))
                 .forEach(dead -> checkNotNeeded(dead.name(), overview));
+        CommandPlan plan = CommandPlan.of(true)
+                .and(workers.stream()
+                        .map(worker -> "This %s %s, which holds %s, and deletes its database."
+                                .formatted(
+                                        alive.contains(worker) ? "drains" : "gives up",
+                                        worker.name(),
+                                        Plurals.count(replicaCount(overview, worker.name()), "replica"))));
+        confirm(confirmation, "remove", plan);
         if (!alive.isEmpty()) {
             drain(alive);
         }

@@ -70,7 +70,7 @@ class AddRemoveWorkersIT {
         String name = "w" + number;
         cli.assertResult(0, name + "   ready", cli.run("status"));
         cli.script("c1", overviews(overview(worker(name, 2, "UP", 4)), overview(worker(name, 2, "UP", 0))));
-        cli.assertResult(0, "Removed " + name, cli.run("remove", name));
+        cli.assertResult(0, "Removed " + name, cli.run("remove", "--yes", name));
         assertEquals(List.of("POST /v1/workers/" + name + "/drain", "DELETE /v1/workers/" + name), cli.commands("c1"));
         assertGone(number);
         assertEquals(
@@ -85,17 +85,17 @@ class AddRemoveWorkersIT {
         assertEquals(0, cli.run("kill", name, "pg" + number));
         JsonObject down = worker(name, 2, "DOWN", 4);
         cli.script("c1", overviews(overview(down).put("progress", progress(0, 0, 0, 1))));
-        String output = cli.assertResult(1, "may need its data", cli.run("remove", name));
+        String output = cli.assertResult(1, "may need its data", cli.run("remove", "--yes", name));
         assertTrue(output.contains("deploy/trivet recover " + name + " --url http://127.0.0.1:" + cli.port), output);
 
         JsonObject refused = new JsonObject().put(command, problem(409, "command-refused", "It is not down."));
         cli.script("c1", overviews(overview(down)).put("answers", refused));
-        cli.assertResult(1, "It is not down.", cli.run("remove", name));
+        cli.assertResult(1, "It is not down.", cli.run("remove", "--yes", name));
         assertEquals(2, cli.commands("c1").size(), "retried, because the failure may be undetected");
         assertTrue(Files.exists(cli.data.resolve("pg" + number)));
 
         cli.script("c1", overviews(overview(down)));
-        cli.assertResult(0, "Removed " + name, cli.run("remove", name));
+        cli.assertResult(0, "Removed " + name, cli.run("remove", "--yes", name));
         assertEquals(List.of(command), cli.commands("c1"));
         assertGone(number);
     }
@@ -113,14 +113,17 @@ class AddRemoveWorkersIT {
         cli.assertResult(
                 0,
                 "Removed w",
-                cli.run("remove", "w" + (clusterDirectory.readSpec().workers().next() - 1)));
+                cli.run(
+                        "remove",
+                        "--yes",
+                        "w" + (clusterDirectory.readSpec().workers().next() - 1)));
         assertEquals(3, clusterDirectory.readSpec().replicas(), "the replica count is never lowered");
     }
 
     @Test
     void otherCommandsRunWhileAReplacementIsNotReady() throws IOException {
         Path settings = Files.writeString(cli.data.resolve("settings.json"), "{\"w2\": {\"UNREADY\": true}}");
-        CompletableFuture<Integer> replace = cli.runAsync(new Cancellation(), "replace", "-d", "w2");
+        CompletableFuture<Integer> replace = cli.runAsync(new Cancellation(), "replace", "--yes", "-d", "w2");
         Waits.awaitInCluster(() -> cli.hasPrinted(" pg2"));
 
         Waits.awaitThat(() -> cli.run("start", "w1") == 0);
@@ -137,10 +140,11 @@ class AddRemoveWorkersIT {
         JsonObject w1 = worker("w1", 0, "UP", 4);
         JsonObject w2 = worker("w2", 1, "UP", 4);
         cli.script("c1", overviews(overview(worker("w1", 0, "SUSPECT", 4), w2)));
-        cli.assertResult(1, "w1 is not healthy (SUSPECT)", cli.run("replace", "w2"));
+        cli.assertResult(1, "w1 is not healthy (SUSPECT)", cli.run("replace", "--yes", "w2"));
         cli.script("c1", overviews(overview(w1, w2).put("replicas", 1)));
-        cli.assertResult(1, "the only replica of its keys", cli.run("replace", "w2"));
-        cli.assertResult(2, "one at a time", cli.run("replace", "w1", "w2"));
+        cli.assertResult(1, "the only replica of its keys", cli.run("replace", "--yes", "w2"));
+        cli.assertResult(1, "add --yes", cli.run("replace", "w2"));
+        cli.assertResult(2, "one at a time", cli.run("replace", "--yes", "w1", "w2"));
 
         String password = cli.cluster().postgresOf("w2").orElseThrow().access().password();
         ClusterDirectory directory = ClusterDirectory.at(cli.data);
@@ -156,7 +160,7 @@ class AddRemoveWorkersIT {
                         overview(w1, w2),
                         copying,
                         overview(w1, worker("w2", 7, "UP", 4))));
-        String output = cli.assertResult(0, "Replicating:", cli.run("replace", "w2"));
+        String output = cli.assertResult(0, "Replicating:", cli.run("replace", "--yes", "w2"));
         assertTrue(output.contains("Copying:") && output.contains("Replaced w2"), output);
         assertNotEquals(
                 password, cli.cluster().postgresOf("w2").orElseThrow().access().password());

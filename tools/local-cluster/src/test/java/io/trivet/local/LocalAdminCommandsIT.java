@@ -66,7 +66,7 @@ class LocalAdminCommandsIT {
                 overview(worker("w2", 1, "UP", 0).put("map_voter", true)),
                 overview(worker("w2", 1, "UP", 0)));
         cli.script("c1", script.mergeIn(answers("DELETE /v1/workers/w2", problem(409, "command-refused", "Not now."))));
-        String output = cli.assertResult(1, "Draining: 0 of 6 partitions.", cli.run("remove", "w2"));
+        String output = cli.assertResult(1, "Draining: 0 of 6 partitions.", cli.run("remove", "--yes", "w2"));
         assertTrue(output.contains("Draining: 5 of 6 partitions."), output);
         assertTrue(output.contains("Drained w2."), output);
         assertEquals(List.of("POST /v1/workers/w2/drain", "DELETE /v1/workers/w2"), cli.commands("c1"));
@@ -76,7 +76,7 @@ class LocalAdminCommandsIT {
     void ctrlCStopsWaitingButNotDraining() {
         cli.script("c1", overviews(overview(worker("w2", 1, "UP", 6)).put("progress", progress(2, 4, 0, 0))));
         Cancellation cancellation = new Cancellation();
-        CompletableFuture<Integer> drain = cli.runAsync(cancellation, "remove", "w2");
+        CompletableFuture<Integer> drain = cli.runAsync(cancellation, "remove", "--yes", "w2");
         while (!cli.hasPrinted("0 of 6 partitions")) {
             assertFalse(cancellation.await(Duration.ofMillis(10)) || drain.isDone(), "it waits");
         }
@@ -93,10 +93,12 @@ class LocalAdminCommandsIT {
     @Test
     void printsTheReasonForARejection() {
         cli.script("c1", refusesDrain());
-        cli.assertResult(1, "Three workers must remain.", cli.run("remove", "w2"));
+        cli.assertResult(1, "Three workers must remain.", cli.run("remove", "--yes", "w2"));
         assertEquals(1, cli.commands("c1").size(), "a refusal is final");
-        cli.assertResult(2, "Unknown worker 'w9'. This cluster has w1, w2", cli.run("remove", "w9"));
-        cli.assertResult(2, "Unknown worker 'c1'", cli.run("remove", "c1"));
+        cli.assertResult(1, "add --yes", cli.run("remove", "w2"));
+        cli.assertResult(0, "This drains w2", cli.run("remove", "w2", "--dry-run"));
+        cli.assertResult(2, "Unknown worker 'w9'. This cluster has w1, w2", cli.run("remove", "--yes", "w9"));
+        cli.assertResult(2, "Unknown worker 'c1'", cli.run("remove", "--yes", "c1"));
         cli.assertResult(2, "'remove' needs a WORKER", cli.run("remove"));
     }
 
@@ -107,7 +109,7 @@ class LocalAdminCommandsIT {
                 "c1",
                 answers("POST /v1/workers/w2/drain", unknown).mergeIn(overviews(overview(worker("w2", 1, "UP", 6)))));
         cli.script("w1", refusesDrain());
-        cli.assertResult(1, "Three workers must remain.", cli.run("remove", "w2"));
+        cli.assertResult(1, "Three workers must remain.", cli.run("remove", "--yes", "w2"));
         assertEquals(1, cli.commands("w1").size());
     }
 
@@ -115,7 +117,7 @@ class LocalAdminCommandsIT {
     void skipsPausedNodes() {
         cli.script("w1", refusesDrain());
         assertEquals(0, cli.run("pause", "c1"));
-        cli.assertResult(1, "Three workers must remain.", cli.run("remove", "w2"));
+        cli.assertResult(1, "Three workers must remain.", cli.run("remove", "--yes", "w2"));
         assertEquals(1, cli.commands("w1").size());
         assertEquals(0, cli.run("unpause", "c1"));
     }

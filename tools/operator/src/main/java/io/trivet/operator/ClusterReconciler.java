@@ -75,7 +75,7 @@ final class ClusterReconciler implements Reconciler<ClusterResource> {
             updateAccess(cluster, objects, EvictionPolicy.of(seen), access, problems);
         }
 
-        Step step = StepPlanner.next(cluster, seen);
+        Step step = nextStep(cluster, seen, access);
         try {
             new StepRunner(cluster, objects, workers, seen.pods()).run(step);
             if (step.isDone() && !cluster.hasSeparateControllers()) {
@@ -99,6 +99,11 @@ final class ClusterReconciler implements Reconciler<ClusterResource> {
         ClusterResource.Status status = writer.status(seen, step, access, problems, lastBackup, linked);
         return writer.write(status, objects)
                 .rescheduleAfter(step.action() == Step.Action.NONE ? WHILE_IDLE : WHILE_WORKING);
+    }
+
+    private static Step nextStep(DesiredCluster cluster, ObservedCluster seen, Access access) {
+        Step planned = StepPlanner.next(cluster, seen);
+        return access == Access.REPLACED ? planned.keepingDisks() : planned;
     }
 
     private static void updateObjects(DesiredCluster cluster, ClusterObjects objects, List<String> problems) {

@@ -61,7 +61,7 @@ record ClusterRestore(DesiredCluster cluster, ClusterObjects objects, List<Strin
     }
 
     private void runJob(ClusterReport report, Optional<Job> job, String source) {
-        Job wanted = new ClusterManifests(cluster).restore();
+        Job wanted = new ClusterManifests(cluster).restore(report.releases());
         if (job.isEmpty()) {
             objects.forget(wanted);
             objects.apply(List.of(wanted));

@@ -48,8 +48,8 @@ record ClusterTeams(
             if (!open || cluster.isPaused()) {
                 return new Outcome("False", "Waiting", "The cluster is paused, or has not got its keys back.");
             }
-            return describe(connection.apply(applier -> {
-                TeamsDiff diff = applier.compare(wanted, this::prunes);
+            return describe(wanted, connection.apply(applier -> {
+                TeamsDiff diff = applier.compareKeepingTokens(wanted, this::prunes);
                 applier.apply(diff);
                 if (!wasApplied) {
                     applier.completeHistoryRules();
@@ -95,11 +95,20 @@ record ClusterTeams(
                 && !isOwnLogin(entry);
     }
 
-    private static Outcome describe(TeamsDiff diff) {
-        List<String> kept = diff.kept().labels();
-        String named = String.join(", ", kept.subList(0, Math.min(kept.size(), NAMED_ENTRIES)));
-        String others = kept.isEmpty() ? "" : " It also has " + kept.size() + " that the file lacks, such as: " + named;
-        return new Outcome("True", "Applied", "The cluster has all entries of the teams file." + others);
+    private static Outcome describe(Teams file, TeamsDiff diff) {
+        String message = "The cluster has all entries of the teams file."
+                + name(" It also has %d that the file lacks, such as: %s.", diff.kept())
+                + name(
+                        " Users that the file lacks have lost all rights, but keep their tokens until you run"
+                                + " 'trivet users remove'. Their number is %d: %s.",
+                        diff.wanted().missingIn(file));
+        return new Outcome("True", "Applied", message);
+    }
+
+    private static String name(String sentence, Teams teams) {
+        List<String> labels = teams.labels();
+        String named = String.join(", ", labels.subList(0, Math.min(labels.size(), NAMED_ENTRIES)));
+        return labels.isEmpty() ? "" : sentence.formatted(labels.size(), named);
     }
 
     private Outcome problem(String reason, String introduction, RuntimeException failure) {

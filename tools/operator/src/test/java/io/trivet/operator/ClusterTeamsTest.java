@@ -97,14 +97,14 @@ final class ClusterTeamsTest {
 
     @Test
     void prunesOnlyOnRequestAndNeverAHistoryRule() {
-        assertTrue(run(PLAIN, NEW_QUOTA, true).getMessage().endsWith("quota old/, history rule old/"));
+        assertTrue(run(PLAIN, NEW_QUOTA, true).getMessage().endsWith("quota old/, history rule old/."));
         assertEquals(List.of("PUT /v1/quotas new/", "PUT /v1/history-rules old/"), writes);
 
         Condition pruned = run("teams: {configMap: teams, prune: true}", NEW_QUOTA, true);
 
         assertEquals(List.of("DELETE /v1/quotas old/", "PUT /v1/quotas new/"), writes);
         assertEquals("True", pruned.getStatus());
-        assertTrue(pruned.getMessage().endsWith("such as: history rule old/"), pruned::getMessage);
+        assertTrue(pruned.getMessage().endsWith("such as: history rule old/."), pruned::getMessage);
         assertEquals(List.of(), problems);
     }
 

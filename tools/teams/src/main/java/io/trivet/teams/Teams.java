@@ -21,8 +21,12 @@ public record Teams(List<TeamsEntry> entries) {
 
     /** Needs an operator or the role backup, with all keys. Leaves out the users of the nodes' users file. */
     public static Teams read(TrivetAdmin admin) {
+        return read(admin, UsersSnapshot.read(admin));
+    }
+
+    static Teams read(TrivetAdmin admin, UsersSnapshot users) {
         List<TeamsEntry> entries = new ArrayList<>();
-        UsersSnapshot.read(admin).cluster().entries().forEach(user -> entries.add(new OfUser(user)));
+        users.cluster().entries().forEach(user -> entries.add(new OfUser(user)));
         objects(admin.quotas().await(), "quotas")
                 .map(json -> new OfQuota(json.getString("prefix"), json.getLong("max_bytes"), json.getLong("max_keys")))
                 .forEach(entries::add);

@@ -5,13 +5,18 @@ import static io.trivet.teams.Teams.require;
 import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.TrivetException;
 import io.trivet.auth.ClusterUsers;
+import io.trivet.auth.KeyPrefixes;
+import io.trivet.auth.OidcNames;
 import io.trivet.auth.Privilege;
+import io.trivet.auth.User;
 import io.trivet.auth.UserDirectory;
 import io.trivet.auth.UserEntry;
+import io.trivet.auth.UserRole;
 import io.trivet.client.TrivetAdmin;
 import io.trivet.client.impl.CallerUsers;
 import io.trivet.teams.TeamsEntry.OfHistory;
 import io.trivet.teams.TeamsEntry.OfQuota;
+import io.trivet.teams.TeamsEntry.OfUser;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -19,14 +24,18 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Changes a cluster as a {@link TeamsDiff} says. It needs no state to go on after an interruption. */
 public record TeamsApplier(Vertx vertx, TrivetAdmin admin) {
     /** @throws IllegalArgumentException if the wanted entries do not fit this cluster, or would lock the caller out */
     public TeamsDiff compare(Teams wanted, Predicate<TeamsEntry> prune) {
-        TeamsDiff diff = new TeamsDiff(Teams.read(admin), wanted, prune);
+        UsersSnapshot users = UsersSnapshot.read(admin);
+        TeamsDiff diff = new TeamsDiff(Teams.read(admin, users), wanted, prune, ClusterUsers.byName(users.accepted()));
         TeamsBuilder result = new TeamsBuilder();
         wanted.entries().forEach(result::add);
         for (TeamsEntry entry : diff.kept().entries()) {
@@ -37,16 +46,36 @@ public record TeamsApplier(Vertx vertx, TrivetAdmin admin) {
                         "the cluster also has the " + entry.label() + ", and " + conflict.getMessage());
             }
         }
-        if (changesUsers(diff)) {
-            usersAfter(diff, UsersSnapshot.read(admin));
+        if (diff.changesUsers()) {
+            usersAfter(diff, users);
         }
         return diff;
     }
 
+    /**
+     * Compares for a caller that cannot ask a person. Nothing brings a token back, so a user who has tokens is not
+     * pruned, but stays with them and without any rights.
+     */
+    public TeamsDiff compareKeepingTokens(Teams wanted, Predicate<TeamsEntry> prune) {
+        TeamsDiff diff = compare(wanted, prune);
+        Teams removed = diff.removed();
+        List<TeamsEntry> blocked = removed.only(entry -> diff.tokensOf(entry) > 0).users().stream()
+                .map(old -> new User(old.name(), UserRole.CLIENT, KeyPrefixes.NONE, KeyPrefixes.NONE))
+                .<TeamsEntry>map(user -> new OfUser(new UserEntry(user, List.of(), Optional.empty(), OidcNames.NONE)))
+                .toList();
+        return blocked.isEmpty() ? diff : compare(wanted.plus(new Teams(blocked)), removed.entries()::contains);
+    }
+
     /** Starts with the users, because taking a right away must not wait for a quota that the cluster refuses. */
     public void apply(TeamsDiff diff) {
+        boolean replacesRule = !diff.removed().all(OfHistory.class).isEmpty()
+                && !diff.wanted().missingIn(diff.present()).all(OfHistory.class).isEmpty();
+        // The old rule would be stopped, and the cluster would then refuse both the new and the old one.
+        require(
+                !replacesRule || admin.status().await().partitions().underReplicated() == 0,
+                "a history rule for a new prefix needs all workers; start the missing worker first");
         Map<String, Runnable> steps = new LinkedHashMap<>();
-        if (changesUsers(diff)) {
+        if (diff.changesUsers()) {
             steps.put("users", () -> UsersSnapshot.update(vertx, admin, now -> usersAfter(diff, now)));
         }
         // A removal makes room for other quotas, and for history rules that overlap the removed rule.
@@ -102,11 +131,6 @@ public record TeamsApplier(Vertx vertx, TrivetAdmin admin) {
         }
     }
 
-    private static boolean changesUsers(TeamsDiff diff) {
-        return diff.reordersUsers()
-                || !diff.stored().plus(diff.removed()).users().isEmpty();
-    }
-
     /** Each user keeps its tokens, also if only the nodes' users file has had that user so far. */
     private ClusterUsers usersAfter(TeamsDiff diff, UsersSnapshot now) {
         Map<String, UserEntry> before = ClusterUsers.byName(now.accepted());
@@ -139,29 +163,31 @@ public record TeamsApplier(Vertx vertx, TrivetAdmin admin) {
         if (own.isEmpty()) {
             return;
         }
-        boolean hasToken = caller.getString("authenticated_by").equals("token");
-        boolean stays = after.entries().stream()
-                .filter(next -> next.user().has(Privilege.ADMIN))
-                .anyMatch(next -> own.stream()
-                        .anyMatch(old -> old.name().equals(next.name()) && (hasToken || onlyAdds(old, next))));
-        boolean overridden = after.entries().stream()
-                .filter(next -> !next.user().has(Privilege.ADMIN))
-                .anyMatch(next -> next.oidc().subjects().contains(caller.getString("subject", "")));
+        Stream<User> next = switch (caller.getString("authenticated_by")) {
+            case "oidc" -> after.byOidcNames(caller.getString("subject"), groupsOf(caller, after, own)).stream();
+            case "certificate" ->
+                usersWith(after, user -> user.commonName().equals(own.get(0).commonName()));
+            default -> usersWith(after, user -> user.name().equals(own.get(0).name()));
+        };
         require(
-                stays && !overridden,
+                next.anyMatch(user -> user.has(Privilege.ADMIN)),
                 "the change could lock out your own user " + own.get(0).name()
                         + "; keep its rights and credentials in the file, or sign in as another operator");
     }
 
-    /** The caller may have used any of the user's names and groups, so all of them must stay. */
-    private static boolean onlyAdds(UserEntry old, UserEntry next) {
-        JsonObject after = new TeamsEntry.OfUser(next).toJson();
-        return new TeamsEntry.OfUser(old)
-                .toJson().stream()
-                        .allMatch(field -> field.getValue() instanceof JsonArray list
-                                ? after.getJsonArray(field.getKey(), JsonArray.of()).stream()
-                                        .toList()
-                                        .containsAll(list.stream().toList())
-                                : field.getValue().equals(after.getValue(field.getKey())));
+    private static Stream<User> usersWith(UserDirectory users, Predicate<UserEntry> condition) {
+        return users.entries().stream().filter(condition).map(UserEntry::user);
+    }
+
+    /** A node of 2.0 does not name the caller's groups. Those of the caller's user then count only if all stay. */
+    private static Set<String> groupsOf(JsonObject caller, UserDirectory after, List<UserEntry> own) {
+        if (caller.containsKey("groups")) {
+            return caller.getJsonArray("groups").stream().map(String::valueOf).collect(Collectors.toSet());
+        }
+        OidcNames old = own.get(0).oidc();
+        boolean allStay = !old.subjects().contains(caller.getString("subject"))
+                && after.entries().stream()
+                        .anyMatch(user -> user.oidc().groups().containsAll(old.groups()));
+        return allStay ? Set.copyOf(old.groups()) : Set.of();
     }
 }

@@ -1,8 +1,11 @@
 package io.trivet.teams;
 
+import io.trivet.api.impl.Plurals;
 import io.trivet.auth.UserEntry;
+import io.trivet.teams.TeamsEntry.OfHistory;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,8 +19,9 @@ import java.util.stream.Stream;
  * The changes that make a cluster match a file.
  *
  * @param prune decides whether an entry that only the cluster has is removed
+ * @param accepted the users that the nodes accept now, with their tokens
  */
-public record TeamsDiff(Teams present, Teams wanted, Predicate<TeamsEntry> prune) {
+public record TeamsDiff(Teams present, Teams wanted, Predicate<TeamsEntry> prune, Map<String, UserEntry> accepted) {
     /** Returns the entries to add or to change. */
     public Teams stored() {
         return wanted.only(Predicate.not(new HashSet<>(present.entries())::contains));
@@ -33,8 +37,36 @@ public record TeamsDiff(Teams present, Teams wanted, Predicate<TeamsEntry> prune
     }
 
     /** The order decides which user counts for a person in several groups. */
-    boolean reordersUsers() {
+    private boolean reordersUsers() {
         return !sharedNames(present, wanted).equals(sharedNames(wanted, present));
+    }
+
+    public boolean changesUsers() {
+        return reordersUsers() || !stored().plus(removed()).users().isEmpty();
+    }
+
+    /** Returns the history rules that are removed, or that will keep less. */
+    public Teams droppingVersions() {
+        List<OfHistory> rules = wanted.plus(kept()).all(OfHistory.class);
+        return present.only(entry -> entry instanceof OfHistory old
+                && rules.stream()
+                        .noneMatch(next -> next.prefix().equals(old.prefix())
+                                && next.versions() >= old.versions()
+                                && next.ageMillis() >= old.ageMillis()));
+    }
+
+    /** Counts the tokens that have not expired. */
+    public long tokensOf(TeamsEntry entry) {
+        return entry instanceof TeamsEntry.OfUser(UserEntry user) && accepted.containsKey(user.name())
+                ? accepted.get(user.name()).tokens().stream()
+                        .filter(token -> token.expires().isAfter(Instant.now()))
+                        .count()
+                : 0;
+    }
+
+    private String describeTokens(String fate, TeamsEntry entry) {
+        long tokens = tokensOf(entry);
+        return tokens == 0 ? "" : fate.formatted(Plurals.count(tokens, "token"));
     }
 
     private static List<String> sharedNames(Teams teams, Teams others) {
@@ -52,19 +84,22 @@ public record TeamsDiff(Teams present, Teams wanted, Predicate<TeamsEntry> prune
                 present.entries().stream().collect(Collectors.toMap(TeamsEntry::label, entry -> entry));
         for (TeamsEntry entry : stored().entries()) {
             TeamsEntry old = byLabel.get(entry.label());
-            lines.add(
-                    old == null
-                            ? "add " + entry.label() + ": " + describe(entry.toJson())
-                            : "change " + entry.label() + ": " + describeChange(old.toJson(), entry.toJson()));
+            String change = old == null
+                    ? "add " + entry.label() + ": " + describe(entry.toJson())
+                    : "change " + entry.label() + ": " + describeChange(old.toJson(), entry.toJson());
+            lines.add(change + describeTokens(" (also for its %s)", entry));
         }
         if (reordersUsers()) {
             lines.add("reorder the users: " + String.join(", ", sharedNames(wanted, present)));
         }
-        removed().labels().forEach(label -> lines.add("remove " + label));
+        for (TeamsEntry entry : removed().entries()) {
+            lines.add("remove " + entry.label() + describeTokens(", and end its %s for good", entry));
+        }
         return lines;
     }
 
-    private static String describe(JsonObject json) {
+    /** Describes all fields but the first, which has the name. */
+    static String describe(JsonObject json) {
         return json.fieldNames().stream()
                 .skip(1)
                 .filter(field -> !text(json, field).equals("none"))

@@ -8,7 +8,10 @@ import io.trivet.client.TrivetAdmin;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /** The users that a cluster stores, and those in the users file of one of its nodes. */
@@ -55,5 +58,33 @@ public record UsersSnapshot(long version, ClusterUsers cluster, List<UserEntry> 
 
     public List<UserEntry> accepted() {
         return cluster.applyTo(file);
+    }
+
+    /** Returns one line for everything that the others would store, and for all that their storing would end. */
+    public List<String> describeReplacement(ClusterUsers others) {
+        List<String> lines = new ArrayList<>();
+        for (UserEntry user : others.entries()) {
+            lines.add("store user " + user.name() + ": " + TeamsDiff.describe(new TeamsEntry.OfUser(user).toJson()));
+            // A forger could find a token with the same short id as a real token.
+            user.tokens()
+                    .forEach(token -> lines.add("  with the token "
+                            + HexFormat.of().formatHex(token.sha256().array()) + " until " + token.expires()));
+        }
+        others.removed().forEach(name -> lines.add("refuse the name " + name));
+        Map<String, UserEntry> before = ClusterUsers.byName(accepted());
+        Map<String, UserEntry> after = ClusterUsers.byName(others.applyTo(file));
+        after.values().stream()
+                .filter(user -> !others.entries().contains(user) && !user.equals(before.get(user.name())))
+                .forEach(user -> lines.add("accept user " + user.name() + " again as the nodes' users file has it"));
+        before.forEach((name, old) -> {
+            if (!after.containsKey(name)) {
+                lines.add("remove user " + name);
+            }
+            old.tokens().stream()
+                    .filter(token -> !after.containsKey(name)
+                            || !after.get(name).tokens().contains(token))
+                    .forEach(token -> lines.add("end the token " + token.id() + " of " + name + " for good"));
+        });
+        return lines;
     }
 }

@@ -14,30 +14,46 @@ import org.junit.jupiter.api.Test;
 final class TeamsApplierTest {
     /** Answers every request for a status. */
     private static final String STATE = """
-            {"name": "shop", "users": [{"name": "shop"}, {"name": "admins"}], "subject": "ann",
+            {"name": "shop", "groups": ["a"], "users": [{"name": "shop"}, {"name": "admins"}], "subject": "ann",
               "quotas": [], "rules": [], "version": 1, "file": {"users": []}, "cluster":
-              {"users": [{"name": "admins", "role": "operator", "oidc_groups": ["a"]}], "removed": []}}""";
+              {"users": [{"name": "admins", "role": "operator", "oidc_groups": ["a", "leavers"]},
+                {"name": "web", "role": "client", "read": ["web/"],
+                 "tokens": [{"sha256": "%s", "expires": "2999-01-01T00:00:00Z"}]}],
+               "removed": []}}""".formatted("0".repeat(64));
 
     private static List<String> changeGroups(String groups, String authenticatedBy) {
         return compare("users: [{name: admins, role: operator, oidc_groups: " + groups + "}]", authenticatedBy);
     }
 
     private static List<String> compare(String file, String authenticatedBy) {
+        return applier(authenticatedBy)
+                .compare(TeamsParser.parse("f", file), entry -> false)
+                .changes();
+    }
+
+    private static TeamsApplier applier(String authenticatedBy) {
         TrivetAdmin admin = (TrivetAdmin) Proxy.newProxyInstance(
                 TrivetAdmin.class.getClassLoader(),
                 new Class<?>[] {TrivetAdmin.class},
                 (proxy, method, arguments) ->
                         Future.succeededFuture(new JsonObject(STATE).put("authenticated_by", authenticatedBy)));
-        Teams wanted = TeamsParser.parse("f", file);
-        return new TeamsApplier(null, admin).compare(wanted, entry -> false).changes();
+        return new TeamsApplier(null, admin);
     }
 
     @Test
-    void aCallerWithoutATokenKeepsItsGroups() {
+    void aCallerWithoutATokenKeepsOnlyItsOwnGroup() {
+        assertEquals(1, changeGroups("[a]", "oidc").size());
         assertThrows(IllegalArgumentException.class, () -> changeGroups("[b]", "oidc"));
         assertThrows(IllegalArgumentException.class, () -> changeGroups("[]", "oidc"));
         assertEquals(1, changeGroups("[b, a]", "oidc").size());
         assertEquals(1, changeGroups("[b]", "token").size());
+    }
+
+    @Test
+    void anUnattendedCallerKeepsTheTokensOfAPrunedUser() {
+        TeamsDiff diff = applier("token")
+                .compareKeepingTokens(Teams.NONE, entry -> entry.label().endsWith("web"));
+        assertEquals(List.of("change user web: read [\"web/\"] -> none (also for its 1 token)"), diff.changes());
     }
 
     @Test

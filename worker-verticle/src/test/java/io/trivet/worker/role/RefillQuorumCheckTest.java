@@ -141,6 +141,16 @@ final class RefillQuorumCheckTest {
     }
 
     @Test
+    void aManualRefillRespectsDamageOnTheOtherWorkers() {
+        serve(map.version(), 2);
+        lead(6, 6, Impairments.NONE, WorkerSet.empty());
+        assertEquals(Optional.empty(), check(map).objectionForDamage());
+        DamageReport lasting = new DamageReport(1, 1, 0, false);
+        lead(6, 6, new Impairments(false, false, Set.of(), DiskLevel.OK, lasting), WorkerSet.empty());
+        assertTrue(check(map).objectionForDamage().orElseThrow().contains("damage on w0,"));
+    }
+
+    @Test
     void anAutomaticRefillNeedsAllReplicasButOnlyOfItsOwnPartitions() {
         ClusterMap larger = map.withWorker(MembershipSamples.worker(3)).withWorker(MembershipSamples.worker(4));
         ClusterMap shared = larger.withPartition(5, PartitionConfig.of(1, WorkerSet.of(0, 1, 2, 3, 4)), 0);

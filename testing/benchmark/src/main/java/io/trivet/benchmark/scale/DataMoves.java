@@ -32,7 +32,7 @@ record DataMoves(LocalTrivet trivet, BenchmarkContext context, ScaleFigures figu
         String before = name("operations per second before a refill");
         figures.measure(before, trivet, load);
 
-        trivet.runLocal("replace", "w" + REFILLED, "-d");
+        trivet.runLocal("replace", "w" + REFILLED, "-d", "--yes");
         List<LoadSample> samples = new ArrayList<>();
         double seconds = awaitMoves(() -> samples.add(load.run(SAMPLE_TIME)));
         samples.forEach(figures::countErrors);
@@ -52,7 +52,7 @@ record DataMoves(LocalTrivet trivet, BenchmarkContext context, ScaleFigures figu
         String moved = name("rows moved per second");
         figures.add(moved, (trivet.countRows(added) - rowsBefore) / seconds);
         figures.compare(moved, name(KeyGrowth.LOADING));
-        trivet.runLocal("remove", "w" + added);
+        trivet.runLocal("remove", "w" + added, "--yes");
     }
 
     /** Repeats the step until no partition moves any more, and returns the seconds that this took. */

@@ -167,7 +167,8 @@ record AnswerReader(AnswerClient client, AnswerCheck check) {
         Optional.ofNullable(options.getToken()).ifPresent(token -> environment.put("TRIVET_TOKEN", token));
         Optional.ofNullable(options.getCaPath()).ifPresent(file -> environment.put("TRIVET_CACERT", file));
         try {
-            String script = "trivet export " + prefix + " || { [ $? = 5 ] && echo failed; }";
+            String script =
+                    "trivet export " + prefix + " || case $? in 3) echo [] ;; 5) echo failed ;; *) exit 1 ;; esac";
             String output = new ShellRun(script, client.options.files(), environment).output();
             return Optional.of(output).filter(text -> !text.equals("failed\n"));
         } catch (IOException e) {

@@ -219,7 +219,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
 
     /** Drains the worker first if necessary. */
     public void remove(String worker) {
-        run("remove", worker);
+        run("remove", "--yes", worker);
         workerSet.remove(worker);
     }
 
@@ -236,7 +236,7 @@ public final class LocalTestCluster implements ClusterUnderTest {
 
     /** Starts the worker with an empty database and waits until it is ready. */
     public void replace(String worker) {
-        run("replace", "-d", worker);
+        run("replace", "-d", "--yes", worker);
         workerSet.replace(worker);
     }
 

@@ -60,7 +60,7 @@ public final class SiteUnderTest implements AutoCloseable {
         LocalCliDriver.addSettings(cluster.data(), settings);
         cluster.start(TlsMode.ALL, options.toArray(String[]::new));
         token = Files.readString(cluster.data().resolve("token")).strip();
-        run("cat $TRIVET_CACERT >>ca.crt; trivet users add other --role site --file %s/users.json >%s"
+        run("cat $TRIVET_CACERT >>ca.crt; trivet users add other --role site --yes --file %s/users.json >%s"
                         .formatted(cluster.data(), name))
                 .exits(0);
         client = TrivetClient.create(vertx, security().setAddresses(urls()).setTimeout(Duration.ofSeconds(30)));

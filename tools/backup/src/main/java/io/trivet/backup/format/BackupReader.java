@@ -53,6 +53,9 @@ public final class BackupReader {
             if (entry.version() <= 0) {
                 throw new DamagedBackupException("it contains an impossible version");
             }
+            if (!entry.key().startsWith(header.prefix())) {
+                throw new DamagedBackupException("it contains a key outside of its prefix");
+            }
             keys++;
             valueBytes += entry.value().length;
             entries.accept(entry);

@@ -2,6 +2,7 @@ package io.trivet.backup.storage;
 
 import io.trivet.backup.format.BackupHeader;
 import io.trivet.backup.format.BackupReader;
+import io.trivet.backup.format.DamagedBackupException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,12 +14,14 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
@@ -81,7 +84,34 @@ public record BackupLocation(BackupFolder folder, String name) {
             throw new IOException(files.get(0).name + " has a date in the future, so it may not be the newest backup."
                     + " Check the clock of this machine, or name a file in the folder");
         }
+        if (files.size() > 1) {
+            requireOneCluster(files);
+        }
         return files.get(0);
+    }
+
+    /** The newest backup may be that of the empty or half-restored cluster which has replaced the lost one. */
+    private void requireOneCluster(List<BackupLocation> newestFirst) throws IOException {
+        Map<String, String> newest = new LinkedHashMap<>();
+        for (BackupLocation file : newestFirst) {
+            try {
+                newest.putIfAbsent(clusterOf(file.name), file.toString());
+            } catch (DamagedBackupException _) {
+                // Nobody can restore such a file.
+            }
+        }
+        if (newest.size() > 1) {
+            throw new IOException("the folder has backups of several clusters. Name the file that you want, such as "
+                    + newest.entrySet().stream()
+                            .map(each -> each.getValue() + " (the newest of " + each.getKey() + ")")
+                            .collect(Collectors.joining(" or "))
+                    + ". 'trivet backup inspect FILE' counts its keys");
+        }
+    }
+
+    private String clusterOf(String file) throws IOException {
+        byte[] start = folder.read(file, 0, MAX_HEADER_BYTES).bytes();
+        return BackupReader.readHeader(new ByteArrayInputStream(start)).clusterId();
     }
 
     /** Returns all files from which {@link #newestFile} chooses, the newest first. */
@@ -122,9 +152,7 @@ public record BackupLocation(BackupFolder folder, String name) {
     private boolean isOfCluster(String file, String clusterId, Consumer<String> notes) {
         String reason = "it is from another cluster";
         try {
-            byte[] start = folder.read(file, 0, MAX_HEADER_BYTES).bytes();
-            if (clusterId.equals(
-                    BackupReader.readHeader(new ByteArrayInputStream(start)).clusterId())) {
+            if (clusterId.equals(clusterOf(file))) {
                 return true;
             }
         } catch (IOException unreadable) {

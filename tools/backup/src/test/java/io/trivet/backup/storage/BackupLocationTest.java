@@ -2,6 +2,7 @@ package io.trivet.backup.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.backup.format.BackupHeader;
 import io.trivet.backup.format.BackupWriter;
@@ -93,6 +94,15 @@ class BackupLocationTest {
         assertEquals("trivet-19700101T000002Z.backup", folder().newestFile("").name());
         assertEquals(all.name(), folder().newestFile("other/").name());
         assertEquals(shop.name(), folder().newestFile("shop/").name());
+    }
+
+    @Test
+    void aFolderDoesNotChooseBetweenClusters() throws IOException {
+        BackupLocation lost = backup(header("lost", 1, ""));
+        backup(header("half-restored", 2, ""));
+        String message =
+                assertThrows(IOException.class, () -> folder().newestFile("")).getMessage();
+        assertTrue(message.contains(lost + " (the newest of lost)"), message);
     }
 
     @Test

@@ -4,10 +4,11 @@ import io.trivet.api.OutcomeUnknownException;
 import io.trivet.api.TrivetException;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.CommandPlan;
+import io.trivet.cli.terminal.Confirmation;
 import io.trivet.teams.Teams;
 import io.trivet.teams.TeamsApplier;
 import io.trivet.teams.TeamsDiff;
-import io.trivet.teams.TeamsEntry;
 import io.trivet.teams.TeamsParser;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -15,14 +16,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command {@code trivet apply}. */
 @Command(
         description = {
             "Makes the users, quotas and history rules match a file.",
-            "Checks the whole file first, and prints what differs. After an interruption, run the same command again."
+            "Checks the whole file first, and prints what differs. After an interruption, run the same command again.",
+            "Needs a confirmation to change users or to shorten histories. A dry run with changes exits with 10."
         },
         footer = {"  trivet apply -f teams.yaml", "  trivet apply -f teams.yaml --prune --dry-run"})
 public final class ApplyCommand extends ClientCommand {
@@ -33,34 +37,31 @@ public final class ApplyCommand extends ClientCommand {
             description = "YAML or JSON, as 'trivet teams' prints it.")
     private Path file;
 
-    @Option(names = "--dry-run", description = "Only prints the changes, and exits with 10 if there are any.")
-    private boolean dryRun;
-
     @Option(names = "--prune", description = "Also removes the entries that the file lacks. Deletes no key.")
     private boolean prune;
 
-    @Option(names = "--yes", description = "Lets --prune remove history rules without asking.")
-    private boolean yes;
+    @Mixin
+    private Confirmation confirmation;
+
+    private TeamsDiff diff;
 
     @Override
     protected int run() {
         Teams wanted = parse();
         TeamsApplier applier = new TeamsApplier(vertx, client.admin());
         try {
-            TeamsDiff diff = applier.compare(wanted, entry -> prune);
-            List<String> changes = diff.changes();
-            List<String> kept = diff.kept().labels();
-            printResult(JsonObject.of("changes", changes, "kept", kept, "dry_run", dryRun), () -> {
-                changes.forEach(streams::printFields);
-                kept.forEach(label -> streams.printFields("keep " + label + ": not in the file; --prune removes it"));
-            });
-            if (dryRun && !changes.isEmpty()) {
-                throw new CliFailure(CliFailure.DIFFERS, "This was a dry run. Nothing was changed.");
-            } else if (!dryRun) {
-                confirmLostHistories(diff);
-                apply(applier, diff);
+            if (confirmation.isDryRun()) {
+                plan(applier, wanted);
+                print(true);
+                lostVersions().forEach(streams::tell);
+                int code = diff.changes().isEmpty() ? CliFailure.DRY_RUN : CliFailure.DIFFERS;
+                throw new CliFailure(code, "This was a dry run. Nothing was changed.");
             }
-            streams.tellPerson(changes.isEmpty() ? "There is nothing to change." : "Done.");
+            confirm(confirmation, "apply", () -> plan(applier, wanted));
+            // A person has just read a risky plan on the terminal.
+            print(!isRisky() || !streams.outputIsTerminal());
+            apply(applier, diff);
+            streams.tellPerson(diff.changes().isEmpty() ? "There is nothing to change." : "Done.");
             return 0;
         } catch (IllegalArgumentException conflict) {
             throw new CliFailure(CliFailure.NOT_DONE, "Nothing was changed: " + conflict.getMessage() + ".");
@@ -77,15 +78,28 @@ public final class ApplyCommand extends ClientCommand {
         }
     }
 
-    private void confirmLostHistories(TeamsDiff diff) {
-        if (yes || diff.removed().all(TeamsEntry.OfHistory.class).isEmpty()) {
-            return;
-        }
-        streams.tell("Removing a history rule drops the earlier versions of its keys for good. Present values stay.");
-        if (!streams.inputIsTerminal()) {
-            throw new CliFailure(CliFailure.NOT_DONE, "Nothing was changed. To go on, add --yes.");
-        }
-        askToType("drop");
+    private CommandPlan plan(TeamsApplier applier, Teams wanted) {
+        diff = applier.compare(wanted, entry -> prune);
+        return new CommandPlan(isRisky(), diff.changes()).and(lostVersions());
+    }
+
+    private Stream<String> lostVersions() {
+        return diff.droppingVersions().labels().stream()
+                .map(rule -> "The keys of the " + rule + " lose earlier versions for good.");
+    }
+
+    private boolean isRisky() {
+        return diff.changesUsers() || !diff.droppingVersions().isEmpty();
+    }
+
+    private void print(boolean withChanges) {
+        List<String> kept = diff.kept().labels();
+        printResult(JsonObject.of("changes", diff.changes(), "kept", kept, "dry_run", confirmation.isDryRun()), () -> {
+            if (withChanges) {
+                diff.changes().forEach(streams::printFields);
+            }
+            kept.forEach(label -> streams.printFields("keep " + label + ": not in the file; --prune removes it"));
+        });
     }
 
     private static void apply(TeamsApplier applier, TeamsDiff diff) {

@@ -3,7 +3,6 @@ package io.trivet.cli.admin;
 import io.trivet.api.TrivetException;
 import io.trivet.auth.OidcProvider;
 import io.trivet.cli.connection.ClientCommand;
-import io.trivet.cli.connection.ClusterOptions;
 import io.trivet.cli.login.DeviceFlow;
 import io.trivet.cli.login.Login;
 import io.trivet.cli.login.LoginFile;
@@ -29,8 +28,11 @@ public abstract class LoginCommands extends ClientCommand {
     @Override
     protected final TrivetClientOptions clientOptions(Map<String, String> environment) {
         TrivetClientOptions cluster = shared.withoutToken(environment);
-        file = ClusterOptions.loginFile(environment, cluster)
+        file = shared.loginFile(environment, cluster)
                 .orElseThrow(() -> CliFailure.usage("Set HOME, because your sign-ins are kept in ~/.config/trivet."));
+        if (shared.bypassesClientFile(environment)) {
+            streams.tell("Warning: your client file lacks this URL, so commands without the URL use the file's token.");
+        }
         return cluster;
     }
 

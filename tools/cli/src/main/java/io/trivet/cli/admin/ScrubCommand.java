@@ -5,6 +5,8 @@ import io.trivet.api.TrivetException;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.AlignedTable;
 import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.CommandPlan;
+import io.trivet.cli.terminal.Confirmation;
 import io.trivet.cli.terminal.MoveProgressBar;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command {@code trivet scrub}. It requests one step after another, so the scrub ends with the command. */
@@ -33,8 +36,11 @@ public final class ScrubCommand extends ClientCommand {
             description = "Keeps the newest readable value of each key in doubt. This can lose data.")
     private boolean resolve;
 
-    @Option(names = "--confirm", paramLabel = "CLUSTER_ID", description = "Confirms --resolve without a question.")
+    @Option(names = "--confirm", paramLabel = "CLUSTER_ID", description = "Like --yes, but only for this cluster.")
     private String confirmed;
+
+    @Mixin
+    private Confirmation confirmation;
 
     private final Set<String> unchecked = new TreeSet<>();
     private final Set<String> unrepairable = new TreeSet<>();
@@ -43,11 +49,8 @@ public final class ScrubCommand extends ClientCommand {
 
     @Override
     protected int run() {
-        if (resolve) {
-            String risk = "Each key in doubt will keep its newest readable value, which may be outdated or deleted."
-                    + " A key without any readable value will be deleted.";
-            confirm("resolve", confirmed, client.admin().status().await().id(), risk);
-        }
+        CommandPlan plan = resolve ? planResolution() : CommandPlan.of(false, "This checks and repairs all replicas.");
+        confirm(confirmation, "resolve", () -> plan);
         scrubAll();
         vertx.timer(REPORT_DELAY_MILLIS).await();
         JsonObject cluster = client.admin().cluster().await();
@@ -70,6 +73,18 @@ public final class ScrubCommand extends ClientCommand {
                     "Some replicas were late or busy. Repeat the scrub once all workers serve and no data moves.");
         }
         return 0;
+    }
+
+    private CommandPlan planResolution() {
+        JsonObject cluster = client.admin().cluster().await();
+        confirmation.acceptIfNamed(confirmed, cluster.getString("cluster_id"));
+        return CommandPlan.of(
+                        true,
+                        "Each key in doubt will keep its newest readable value, which may be outdated or deleted.",
+                        "A key without any readable value will be deleted. The scrub may find further such keys.")
+                .and(ClusterVerdict.of(cluster.getMap()).findings().stream()
+                        .filter(ClusterVerdict.Finding::isDamage)
+                        .map(ClusterVerdict.Finding::detail));
     }
 
     private void scrubAll() {

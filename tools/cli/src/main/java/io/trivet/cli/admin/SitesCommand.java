@@ -4,6 +4,8 @@ import io.trivet.api.NotDoneException;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.AlignedTable;
 import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.CommandPlan;
+import io.trivet.cli.terminal.Confirmation;
 import io.trivet.cli.terminal.PrintableText;
 import io.trivet.client.TrivetClient;
 import io.trivet.client.impl.CallerUsers;
@@ -23,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -224,8 +227,11 @@ public final class SitesCommand extends ClientCommand {
         @Option(
                 names = "--confirm",
                 paramLabel = "SITE",
-                description = "Leaves without a question. Takes the name of this site.")
+                description = "Like --yes, but only for the site with this name.")
         private String confirmed;
+
+        @Mixin
+        private Confirmation confirmation;
 
         @Override
         protected int run() {
@@ -234,10 +240,13 @@ public final class SitesCommand extends ClientCommand {
                 return done(status, "This cluster is not linked to other sites. Nothing was changed.");
             }
             String site = status.getString("site");
-            String risk = "The site " + site + " will stop sharing, and keep its keys as ordinary keys."
-                    + "\nWrites that have not crossed a link yet will stay at their own site."
-                    + "\nThis site will accept all writes and grant all locks, even if their home is elsewhere.";
-            confirm("leave", confirmed, site, risk);
+            CommandPlan plan = CommandPlan.of(
+                    true,
+                    "The site " + site + " will stop sharing, and keep its keys as ordinary keys.",
+                    "Writes that have not crossed a link yet will stay at their own site.",
+                    "This site will accept all writes and grant all locks, even if their home is elsewhere.");
+            confirmation.acceptIfNamed(confirmed, site);
+            confirm(confirmation, "leave", () -> plan);
             return done(
                     client.admin().leaveSites().await(),
                     "The site " + site + " has left. Remove it from the plan of the other sites.");

@@ -1,11 +1,14 @@
 package io.trivet.cli.admin;
 
 import io.trivet.api.TrivetException;
+import io.trivet.auth.ClusterUsers;
+import io.trivet.auth.UsersJson;
 import io.trivet.backup.RestoreCounts.Fate;
 import io.trivet.backup.RestoreJob;
 import io.trivet.backup.StoredBackup;
 import io.trivet.backup.format.BackupHeader;
 import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.CommandPlan;
 import io.trivet.cli.terminal.PrintableText;
 import io.trivet.cli.terminal.StandardStreams;
 import io.trivet.client.TrivetClient;
@@ -16,31 +19,64 @@ import io.trivet.teams.TeamsEntry;
 import io.trivet.teams.TeamsParser;
 import io.trivet.teams.UsersSnapshot;
 import io.vertx.core.Vertx;
+import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** Adds the users, quotas and history rules that only a backup has. It never changes or removes any. */
-record TeamsRestore(Vertx vertx, TrivetClient client, StandardStreams streams, boolean dryRun) {
+/**
+ * Restores users, quotas and history rules. Anybody who can write to a backup's folder can forge them, so a person sees
+ * exactly the users that will be stored.
+ *
+ * @param confirm returns only if the plan may be carried out
+ */
+record TeamsRestore(
+        Vertx vertx, TrivetClient client, StandardStreams streams, Consumer<Supplier<CommandPlan>> confirm) {
     private static final Predicate<TeamsEntry> IS_USER = TeamsEntry.OfUser.class::isInstance;
+    private static final String FORGERY = "Check every line, because a backup can be forged.";
 
+    /** Adds what only the backup has, and neither changes nor removes anything. */
     void onRequest(StoredBackup backup) {
         if (backup.contents().header().teams().isEmpty()) {
             throw CliFailure.usage(backup.path() + " has no teams, as is usual with a prefix or from Trivet 1.");
         }
         try {
-            store(parse(backup).missingIn(Teams.read(client.admin())));
-            if (!dryRun) {
-                new TeamsApplier(vertx, client.admin()).completeHistoryRules();
-            }
+            store(parse(backup), true);
+            new TeamsApplier(vertx, client.admin()).completeHistoryRules();
         } catch (IllegalArgumentException invalid) {
             throw new CliFailure(CliFailure.NOT_DONE, "Nothing was changed: " + invalid.getMessage());
         }
     }
 
-    /** The keys come first, because a team may be above its quota. */
-    void afterKeys(RestoreJob.Result result) {
+    /** Replaces all users of the cluster, with their tokens. */
+    void replaceUsers(StoredBackup backup, boolean overwrite) {
+        ClusterUsers saved = backup.contents()
+                .header()
+                .users()
+                .map(json -> UsersJson.parseCluster(json.encode()))
+                .orElseThrow(() -> CliFailure.usage(
+                        backup.path() + " was saved without --users, so it has no tokens. Nothing was changed."
+                                + " To restore the users without tokens, use --teams."));
+        UsersSnapshot now = UsersSnapshot.of(client.admin().users().await());
+        boolean differs = !saved.equals(now.cluster());
+        if (now.version() > 0 && differs && !overwrite) {
+            throw new CliFailure(
+                    CliFailure.CONDITION_FAILED,
+                    "The cluster has other users. Nothing was changed. '--existing overwrite' replaces them,"
+                            + " which can bring back removed users and revoked tokens.");
+        }
+        confirm.accept(() -> new CommandPlan(differs, now.describeReplacement(saved)).and(Stream.of(FORGERY)));
+        // The version makes the cluster refuse this if somebody has changed the users since the plan.
+        client.admin().replaceUsers(UsersJson.toJson(saved), now.version()).await();
+    }
+
+    /** The keys come first, because a team may be above its quota. This never adds a user. */
+    void afterKeys(RestoreJob.Result result, boolean dryRun) {
         BackupHeader header = result.backup().contents().header();
-        if (header.teams().isEmpty()) {
+        // Only a forged backup has both, and an empty prefix would then pass for an empty cluster.
+        if (header.teams().isEmpty() || !header.prefix().isEmpty()) {
             return;
         }
         String command = "trivet restore " + result.backup().path();
@@ -51,58 +87,55 @@ record TeamsRestore(Vertx vertx, TrivetClient client, StandardStreams streams, b
             if (missing.isEmpty()) {
                 return;
             }
-            if (!saved.entries().containsAll(present.only(IS_USER.negate()).entries()) || !hasNoOwnKeys(result)) {
+            if (!saved.entries().containsAll(present.only(IS_USER.negate()).entries()) || hasOwnKeys(result, dryRun)) {
                 tell("The cluster is in use, so its users, quotas and history rules stay as they are. To see those"
                         + " that only the backup has, run: " + command + " --teams --dry-run");
                 return;
             }
-            store(missing.only(IS_USER.negate()));
-            offerUsers(missing.only(IS_USER), header.users().isPresent(), command);
-        } catch (TrivetException | IllegalArgumentException failure) {
+            if (!missing.users().isEmpty()) {
+                tell("This adds none of the backup's users. To see and add them, run: " + command
+                        + (header.users().isPresent() ? " --users" : " --teams"));
+            }
+            // After an interrupted restore, nothing tells a new cluster from one that is in use and idle.
+            store(missing.only(IS_USER.negate()), !result.wasEmpty());
+        } catch (TrivetException | IllegalArgumentException | CliFailure failure) {
+            if (dryRun) {
+                throw failure;
+            }
             throw new CliFailure(
                     CliFailure.UNKNOWN,
-                    "Only the keys are complete. " + failure.getMessage() + "\nTo restore the users, quotas and"
-                            + " history rules, run: " + command + " --teams");
+                    failure.getMessage().replace("Nothing was changed", "No quota or history rule was added")
+                            + "\nOnly the keys are complete. For the rest, run: " + command + " --teams");
         }
     }
 
-    /** After an interrupted restore, a new cluster is no longer empty, but has only keys of the backup. */
-    private boolean hasNoOwnKeys(RestoreJob.Result result) {
+    /** The cluster's id in a backup may be forged, so it can only show that the cluster is in use. */
+    private boolean hasOwnKeys(RestoreJob.Result result, boolean dryRun) {
         String origin = result.backup().contents().header().clusterId();
         long restored = result.counts().of(Fate.UNCHANGED)
                 + (dryRun ? 0 : result.counts().of(Fate.CREATED));
-        boolean isNew = result.wasEmpty()
-                || !client.admin().cluster().await().getString("cluster_id").equals(origin);
+        boolean isOrigin = client.admin().status().await().id().equals(origin);
         // The count also has the locks and the skipped prefixes, which the restore ignores.
-        return isNew && client.count("").await() <= restored;
+        return isOrigin && !result.wasEmpty() || client.count("").await() > restored;
     }
 
-    /** Anybody who can write to the backup's folder can forge its users, so a person must look at them. */
-    private void offerUsers(Teams users, boolean hasTokens, String command) {
-        if (users.isEmpty()) {
-            return;
-        }
-        tell("The backup also has these users. Check their rights, because a backup can be forged.");
-        new TeamsDiff(Teams.NONE, users, entry -> false).changes().forEach(line -> tell("  " + line));
-        boolean asks = !dryRun && !hasTokens && streams.inputIsTerminal() && streams.errorIsTerminal();
-        if (asks && streams.ask("Type 'add' to add them: ").equals("add")) {
-            store(users);
-        } else {
-            tell("No user was added. To add them, run: " + command + (hasTokens ? " --users" : " --teams"));
-        }
-    }
-
-    private void store(Teams entries) {
+    private void store(Teams saved, boolean ask) {
         TeamsApplier applier = new TeamsApplier(vertx, client.admin());
-        // New users come last, so that they do not take precedence for a person in several groups.
-        TeamsDiff diff =
-                applier.compare(Teams.read(client.admin()).only(IS_USER).plus(entries), entry -> false);
-        diff.changes().forEach(this::tell);
-        if (!dryRun) {
-            applier.apply(diff);
-            if (!entries.users().isEmpty()) {
-                tell("The backup's tokens are not restored. Issue new ones with 'trivet users token NAME --cluster'.");
-            }
+        Supplier<TeamsDiff> compare = () -> {
+            Teams present = Teams.read(client.admin());
+            // New users come last, so that they do not take precedence for a person in several groups.
+            return applier.compare(present.only(IS_USER).plus(saved.missingIn(present)), entry -> false);
+        };
+        TeamsDiff diff = compare.get();
+        List<String> changes = diff.changes();
+        Iterator<TeamsDiff> plans = Stream.iterate(diff, shown -> compare.get()).iterator();
+        confirm.accept(
+                () -> new CommandPlan(ask && !changes.isEmpty(), plans.next().changes()).and(Stream.of(FORGERY)));
+        applier.apply(diff);
+        if (!ask) {
+            changes.forEach(this::tell);
+        } else if (!diff.stored().users().isEmpty()) {
+            tell("The backup's tokens are not restored. Issue new ones with 'trivet users token NAME --cluster'.");
         }
     }
 

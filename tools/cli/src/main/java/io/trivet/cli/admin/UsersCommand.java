@@ -15,7 +15,10 @@ import io.trivet.certs.AtomicFiles;
 import io.trivet.cli.connection.CliRuntime;
 import io.trivet.cli.connection.ClusterOptions;
 import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.CommandPlan;
+import io.trivet.cli.terminal.Confirmation;
 import io.trivet.cli.terminal.DurationArgument;
+import io.trivet.cli.terminal.StandardStreams;
 import io.trivet.client.TrivetClient;
 import io.trivet.core.data.Bytes;
 import java.nio.file.Files;
@@ -30,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -72,16 +77,30 @@ public final class UsersCommand {
 
     private CliRuntime runtime;
     private Map<String, String> environment;
+    private StandardStreams streams;
 
-    public void useRuntime(CliRuntime runtime, Map<String, String> environment) {
+    public void useRuntime(CliRuntime runtime, Map<String, String> environment, StandardStreams streams) {
+        this.streams = streams;
         this.runtime = runtime;
         this.environment = environment;
     }
 
-    @Command(description = "Adds a user, and prints the user's first token.")
-    int add(@Mixin NewUser options, @Mixin TokenExpiry expiry, @Mixin ClusterOptions cluster) {
+    @Command(
+            description = {
+                "Adds a user, and prints the user's first token.",
+                "Needs a confirmation for the role site, and for all keys, which an operator without prefixes gets."
+            })
+    int add(
+            @Mixin NewUser options,
+            @Mixin TokenExpiry expiry,
+            @Mixin Confirmation confirmation,
+            @Mixin ClusterOptions cluster) {
         return change(cluster, editor -> {
             UserEntry entry = options.toEntry();
+            boolean getsAllKeys = entry.user().read().covers(Bytes.EMPTY)
+                    || entry.user().write().covers(Bytes.EMPTY)
+                    || entry.user().role() == UserRole.SITE;
+            confirm(confirmation, "add", cluster, () -> plan(getsAllKeys, "add", entry));
             if (options.noToken || !entry.oidc().equals(OidcNames.NONE)) {
                 editor.add(entry);
             } else {
@@ -92,10 +111,16 @@ public final class UsersCommand {
     }
 
     @Command(description = "Replaces the role and the prefixes of a user. The tokens stay valid.")
-    int set(@Mixin Permissions permissions, @Mixin ClusterOptions cluster) {
+    int set(@Mixin Permissions permissions, @Mixin Confirmation confirmation, @Mixin ClusterOptions cluster) {
         return change(cluster, editor -> {
-            editor.setPermissions(permissions.toUser());
-            note("Changed " + describe(permissions.toUser()) + ".");
+            User next = permissions.toUser();
+            confirm(
+                    confirmation,
+                    "set",
+                    cluster,
+                    () -> plan(true, "change", editor.get(next.name())).and(Stream.of("to " + describe(next))));
+            editor.setPermissions(next);
+            note("Changed " + describe(next) + ".");
         });
     }
 
@@ -116,8 +141,12 @@ public final class UsersCommand {
     }
 
     @Command(description = "Removes a user with all tokens.")
-    int remove(@Parameters(paramLabel = "NAME") String name, @Mixin ClusterOptions cluster) {
+    int remove(
+            @Parameters(paramLabel = "NAME") String name,
+            @Mixin Confirmation confirmation,
+            @Mixin ClusterOptions cluster) {
         return change(cluster, editor -> {
+            confirm(confirmation, "remove", cluster, () -> plan(true, "remove", editor.get(name)));
             editor.remove(name);
             note("Removed " + name + ".");
         });
@@ -129,9 +158,29 @@ public final class UsersCommand {
             if (cluster.json()) {
                 print(UsersJson.toJson(editor.read()).encode());
             } else {
-                editor.read().forEach(this::printEntry);
+                editor.read().stream().flatMap(UsersCommand::describe).forEach(this::print);
             }
         });
+    }
+
+    private static CommandPlan plan(boolean isRisky, String verb, UserEntry entry) {
+        return CommandPlan.of(isRisky, verb + " " + describe(entry).findFirst().orElseThrow())
+                .and(describe(entry).skip(1));
+    }
+
+    private void confirm(Confirmation confirmation, String word, ClusterOptions cluster, Supplier<CommandPlan> plan) {
+        confirmation.require(streams, word, () -> plan.get().and(Stream.of("in " + place(cluster))));
+    }
+
+    private boolean usesCluster(ClusterOptions cluster) {
+        return inCluster || file.isEmpty() && cluster.namesCluster(environment);
+    }
+
+    private String place(ClusterOptions cluster) {
+        return usesCluster(cluster)
+                ? "the cluster at "
+                        + cluster.withoutToken(environment).getAddresses().get(0)
+                : file.orElse(DEFAULT_FILE).toString();
     }
 
     private int change(ClusterOptions cluster, Consumer<UsersEditor> command) {
@@ -146,17 +195,16 @@ public final class UsersCommand {
             }
             command.accept(editor);
             if (editor instanceof UsersFileEditor) {
-                note("Only " + file.orElse(DEFAULT_FILE) + " has changed. Give it to every node."
+                note("Only " + place(cluster) + " has changed. Give it to every node."
                         + " The users of a running cluster take precedence; change those with --cluster.");
             } else {
-                note("The change is stored in the cluster at "
-                        + cluster.withoutToken(environment).getAddresses().get(0) + ".");
+                note("The change is stored in " + place(cluster) + ".");
             }
         });
     }
 
     private void runInCluster(ClusterOptions cluster, Consumer<UsersEditor> command) {
-        TrivetClient client = TrivetClient.create(runtime.vertx(), cluster.toClientOptions(environment));
+        TrivetClient client = TrivetClient.create(runtime.vertx(), cluster.toClientOptions(environment, streams));
         try {
             command.accept(new ClusterUsersEditor(runtime.vertx(), client.admin()));
         } catch (TrivetException failure) {
@@ -170,7 +218,7 @@ public final class UsersCommand {
         try {
             if (inCluster && file.isPresent()) {
                 throw new IllegalArgumentException("--file excludes --cluster");
-            } else if (inCluster || file.isEmpty() && cluster.namesCluster(environment)) {
+            } else if (usesCluster(cluster)) {
                 runInCluster(cluster, command);
             } else {
                 command.accept(new UsersFileEditor(file.orElse(DEFAULT_FILE), AtomicFiles::replace));
@@ -188,12 +236,14 @@ public final class UsersCommand {
         }
     }
 
-    private void printEntry(UserEntry entry) {
-        print(describe(entry.user()) + (entry.emergency() ? ", for emergencies" : ""));
-        entry.commonName().ifPresent(name -> print("  certificate " + name));
-        entry.oidc().subjects().forEach(name -> print("  OIDC subject " + name));
-        entry.oidc().groups().forEach(name -> print("  OIDC group " + name));
-        entry.tokens().forEach(token -> print("  " + describe(token)));
+    private static Stream<String> describe(UserEntry entry) {
+        List<String> lines = new ArrayList<>();
+        lines.add(describe(entry.user()) + (entry.emergency() ? ", for emergencies" : ""));
+        entry.commonName().ifPresent(name -> lines.add("  certificate " + name));
+        entry.oidc().subjects().forEach(name -> lines.add("  OIDC subject " + name));
+        entry.oidc().groups().forEach(name -> lines.add("  OIDC group " + name));
+        entry.tokens().forEach(token -> lines.add("  " + describe(token)));
+        return lines.stream();
     }
 
     private void issue(TokenExpiry expiry, Consumer<StoredToken> store) {

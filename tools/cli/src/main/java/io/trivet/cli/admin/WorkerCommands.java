@@ -1,12 +1,20 @@
 package io.trivet.cli.admin;
 
 import io.trivet.api.ClusterStatus;
+import io.trivet.api.ClusterVerdict;
 import io.trivet.api.NotDoneException;
+import io.trivet.api.impl.Plurals;
 import io.trivet.cli.connection.ClientCommand;
+import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.CommandPlan;
+import io.trivet.cli.terminal.Confirmation;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -17,6 +25,13 @@ public final class WorkerCommands {
     abstract static class OnWorker extends MovingCommand {
         @Parameters(paramLabel = "WORKER", description = "A name from 'trivet workers'.")
         String worker;
+
+        Stream<ClusterStatus.Storage> storageIn(ClusterStatus cluster) {
+            return cluster.nodes().stream()
+                    .filter(node -> worker.equals(node.name())
+                            || worker.equals("" + node.storage().number()))
+                    .map(ClusterStatus.Node::storage);
+        }
     }
 
     @Command(
@@ -30,10 +45,7 @@ public final class WorkerCommands {
 
         @Override
         int remaining(ClusterStatus cluster) {
-            return cluster.nodes().stream()
-                    .filter(node -> worker.equals(node.name())
-                            || worker.equals("" + node.storage().number()))
-                    .map(ClusterStatus.Node::storage)
+            return storageIn(cluster)
                     .mapToInt(storage -> Math.max(storage.replicas(), storage.mapVoter() ? 1 : 0))
                     .max()
                     .orElseGet(() -> super.remaining(cluster));
@@ -48,11 +60,42 @@ public final class WorkerCommands {
         }
     }
 
-    @Command(description = "Removes a worker that is drained or down, for good.", footer = "  trivet remove w4")
+    @Command(
+            description = {
+                "Removes a worker that is drained or down, for good.",
+                "Needs a confirmation unless the worker is drained."
+            },
+            footer = "  trivet remove w4")
     public static final class Remove extends OnWorker {
+        @Mixin
+        private Confirmation confirmation;
+
         @Override
         Future<JsonObject> send() {
+            confirm(confirmation, "remove", this::plan);
             return client.admin().remove(worker);
+        }
+
+        private CommandPlan plan() {
+            Map<String, Object> json = client.admin().cluster().await().getMap();
+            ClusterStatus cluster = ClusterStatus.of(json);
+            List<ClusterStatus.Storage> own = storageIn(cluster).toList();
+            if (own.isEmpty()) {
+                throw new CliFailure(CliFailure.NOT_FOUND, "'trivet workers' has no worker '" + worker + "'.");
+            }
+            // A worker that is starting is listed without its replicas.
+            boolean holdsData =
+                    own.stream().anyMatch(each -> each.replicas() > 0 || each.mapVoter() || each.number() < 0);
+            int replicas =
+                    own.stream().mapToInt(ClusterStatus.Storage::replicas).sum();
+            return CommandPlan.of(
+                            holdsData,
+                            "This gives up " + worker + " and its " + Plurals.count(replicas, "replica")
+                                    + " for good. The worker can never return with its database.",
+                            "The cluster refuses that if the worker is up and not drained, or if a quorum needs it.")
+                    .and(ClusterVerdict.of(json).damagedWorkers().stream()
+                            .map(other -> "Warning: " + other + " is damaged, and " + worker
+                                    + " may have the only good copy of some keys."));
         }
     }
 
@@ -96,22 +139,41 @@ public final class WorkerCommands {
         @Option(
                 names = "--confirm",
                 paramLabel = "ID",
-                description = "Accepts the loss without a question. Takes the cluster id.")
+                description = "Like --yes, but only for the cluster with this id.")
         private String clusterId;
+
+        @Mixin
+        private Confirmation confirmation;
 
         @Override
         Future<JsonObject> send() {
             try {
-                return Future.succeededFuture(
-                        client.admin().recover(lost, clusterId).await());
+                // Without the cluster's id, the server only describes the loss.
+                return Future.succeededFuture(client.admin().recover(lost, null).await());
             } catch (NotDoneException refusal) {
                 if (!refusal.type().equals("not-confirmed")) {
                     throw refusal;
                 }
                 String id = (String) refusal.problem().get("confirm");
-                confirm("recover", clusterId, id, (String) refusal.problem().get("risk"));
+                CommandPlan plan = CommandPlan.of(
+                                true,
+                                (String) refusal.problem().get("risk"),
+                                "Stop all writers and the scheduled backups first, if you will restore a backup.")
+                        .and(client.admin().status().await().workers().stream().flatMap(this::warnOfWrongName));
+                confirmation.acceptIfNamed(clusterId, id);
+                confirm(confirmation, "recover", () -> plan);
                 return client.admin().recover(lost, id);
             }
+        }
+
+        private Stream<String> warnOfWrongName(ClusterStatus.Node worker) {
+            boolean isNamed = lost.contains(worker.name())
+                    || lost.contains("" + worker.storage().number());
+            if (isNamed != worker.isServing() || worker.storage().replicas() == 0) {
+                return Stream.empty();
+            }
+            return Stream.of("Warning: " + worker.name()
+                    + (isNamed ? " is up. Check the names." : " is down too. Start it first, or name it as lost too."));
         }
     }
 }

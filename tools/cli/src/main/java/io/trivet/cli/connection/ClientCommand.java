@@ -1,6 +1,9 @@
 package io.trivet.cli.connection;
 
+import io.trivet.api.TrivetException;
 import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.CommandPlan;
+import io.trivet.cli.terminal.Confirmation;
 import io.trivet.cli.terminal.PrintableText;
 import io.trivet.cli.terminal.StandardStreams;
 import io.trivet.client.TrivetClient;
@@ -8,6 +11,8 @@ import io.trivet.client.TrivetClientOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -31,16 +36,20 @@ public abstract class ClientCommand {
     protected abstract int run();
 
     protected TrivetClientOptions clientOptions(Map<String, String> environment) {
-        return shared.toClientOptions(environment);
+        return shared.toClientOptions(environment, streams);
     }
 
     public final int execute(CliRuntime runtime, Map<String, String> environment, StandardStreams streams) {
-        options = clientOptions(environment);
         this.streams = streams;
+        options = clientOptions(environment);
         vertx = runtime.vertx();
         client = TrivetClient.create(vertx, options);
         try {
             return run();
+        } catch (TrivetException failure) {
+            throw failure.status() == 401
+                    ? failure.withMessage(failure.getMessage() + shared.emergencyAdvice())
+                    : failure;
         } finally {
             client.close().await();
         }
@@ -61,29 +70,9 @@ public abstract class ClientCommand {
         return printResult(result, () -> streams.tellPerson(PrintableText.line(message)));
     }
 
-    /**
-     * Guards a command that can lose data. Without {@code --confirm}, a person must read the risk and type the word.
-     *
-     * @param given the argument of {@code --confirm}, or null
-     * @param expected the id or name of the cluster that the command has reached
-     */
-    protected final void confirm(String word, String given, String expected, String risk) {
-        if (given == null) {
-            streams.tell(risk);
-            if (!streams.inputIsTerminal()) {
-                throw new CliFailure(CliFailure.NOT_DONE, "Nothing was changed. To go on, add: --confirm " + expected);
-            }
-            askToType(word);
-        } else if (!given.equals(expected)) {
-            throw new CliFailure(
-                    CliFailure.NOT_DONE, "--confirm does not name this cluster. Nothing was changed. Check the URL.");
-        }
-    }
-
-    /** Cancels the command unless the person types the word. */
-    protected final void askToType(String word) {
-        if (!streams.ask("Type '" + word + "' to go on: ").equals(word)) {
-            throw new CliFailure(CliFailure.NOT_DONE, "Cancelled. Nothing was changed.");
-        }
+    /** Ends the command unless it may go on. The plan also names the cluster, because it may be the wrong one. */
+    protected final void confirm(Confirmation confirmation, String word, Supplier<CommandPlan> planner) {
+        String cluster = "The cluster is at " + String.join(",", options.getAddresses()) + ".";
+        confirmation.require(streams, word, () -> planner.get().and(Stream.of(cluster)));
     }
 }

@@ -1,8 +1,10 @@
 package io.trivet.cli.connection;
 
+import io.trivet.cli.login.Login;
 import io.trivet.cli.login.LoginFile;
 import io.trivet.cli.login.RenewingToken;
 import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.StandardStreams;
 import io.trivet.client.TrivetClientOptions;
 import java.io.BufferedInputStream;
 import java.io.File;
@@ -79,6 +81,8 @@ public final class ClusterOptions {
     @Option(names = "--key", order = 8, paramLabel = "FILE", description = "Its private key. Default: TRIVET_KEY.")
     private File privateKey;
 
+    private String emergencyAdvice = "";
+
     /** Returns null for an unknown name. */
     public static OptionSpec find(String name) {
         return CommandSpec.forAnnotatedObject(new ClusterOptions()).findOption(name);
@@ -101,7 +105,7 @@ public final class ClusterOptions {
         return url.strip();
     }
 
-    public TrivetClientOptions toClientOptions(Map<String, String> environment) {
+    public TrivetClientOptions toClientOptions(Map<String, String> environment, StandardStreams streams) {
         TrivetClientOptions options = withoutToken(environment);
         if (tokenFile != null) {
             return withTokenOf(tokenFile, "--token-file", options);
@@ -110,14 +114,39 @@ public final class ClusterOptions {
                 .map(options::setToken)
                 .or(() -> choose(null, environment.get("TRIVET_TOKEN_FILE"))
                         .map(path -> withTokenOf(new File(path), "TRIVET_TOKEN_FILE", options)))
-                .or(() -> loginFile(environment, options)
-                        .flatMap(file -> file.read().map(login -> new RenewingToken(file, login)))
-                        .map(options::setTokenSupplier))
-                .or(() -> clientFile(environment)
-                        .flatMap(ClientFile::token)
-                        .filter(unused -> options.getCertPath() == null)
-                        .map(path -> withTokenOf(path.toFile(), "the client file's 'token_file'", options)))
-                .orElse(options);
+                .orElseGet(() -> withSavedToken(environment, options, streams));
+    }
+
+    /** Says how to get past a sign-in that the cluster refuses. It is empty without a sign-in or a client file. */
+    public String emergencyAdvice() {
+        return emergencyAdvice;
+    }
+
+    /** Whether the user has a client file that lacks the URL, and so may be for another cluster. */
+    public boolean bypassesClientFile(Map<String, String> environment) {
+        return ClientFile.find(environment).isPresent()
+                && clientFile(environment).isEmpty();
+    }
+
+    /** A sign-in wins, because the client file usually has the token of the emergency operator. */
+    private TrivetClientOptions withSavedToken(
+            Map<String, String> environment, TrivetClientOptions options, StandardStreams streams) {
+        Optional<Path> ofClientFile =
+                clientFile(environment).flatMap(ClientFile::token).filter(unused -> options.getCertPath() == null);
+        Optional<LoginFile> logins = loginFile(environment, options);
+        Optional<Login> login = logins.flatMap(LoginFile::read);
+        if (login.isPresent()) {
+            emergencyAdvice = ofClientFile
+                    .map(path -> " To use the emergency token of your client file instead, add: --token-file " + path)
+                    .orElse("");
+            return options.setTokenSupplier(new RenewingToken(logins.get(), login.get(), emergencyAdvice));
+        } else if (ofClientFile.isEmpty()) {
+            return options;
+        }
+        logins.flatMap(LoginFile::findSimilar)
+                .ifPresent(urls -> streams.tell("Warning: this command uses the token of your client file, because your"
+                        + " sign-in at " + urls + " has other URLs or certificates. Run 'trivet login' without them."));
+        return withTokenOf(ofClientFile.get().toFile(), "the client file's 'token_file'", options);
     }
 
     public TrivetClientOptions withoutToken(Map<String, String> environment) {
@@ -141,8 +170,10 @@ public final class ClusterOptions {
     }
 
     /** Returns empty if the user has no home directory. */
-    public static Optional<LoginFile> loginFile(Map<String, String> environment, TrivetClientOptions cluster) {
-        return ClientFile.ofUser(environment).map(file -> LoginFile.of(file.resolveSibling("logins.json"), cluster));
+    public Optional<LoginFile> loginFile(Map<String, String> environment, TrivetClientOptions cluster) {
+        List<String> knownNodes = clientFile(environment).map(ClientFile::urls).orElse(List.of());
+        return ClientFile.ofUser(environment)
+                .map(file -> LoginFile.of(file.resolveSibling("logins.json"), cluster, knownNodes));
     }
 
     private Optional<List<String>> urls(Map<String, String> environment) {

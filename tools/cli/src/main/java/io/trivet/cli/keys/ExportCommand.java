@@ -9,6 +9,8 @@ import io.trivet.api.impl.Plurals;
 import io.trivet.backup.LockKeys;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.CommandPlan;
+import io.trivet.cli.terminal.Confirmation;
 import io.trivet.cli.terminal.EntryFormat;
 import io.trivet.cli.terminal.PrintableText;
 import io.trivet.client.Batch;
@@ -16,7 +18,11 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.BufferedInputStream;
+import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -29,7 +35,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -45,7 +53,12 @@ public class ExportCommand extends ClientCommand {
 
     @Override
     protected int run() {
-        streams.printUnescaped("[\n" + String.join(",\n", preferSnapshot().values()) + "\n]");
+        Map<String, String> entries = preferSnapshot();
+        if (entries.isEmpty()) {
+            throw new CliFailure(
+                    CliFailure.NOT_FOUND, "The prefix '" + prefix + "' has no key to export. Check the spelling.");
+        }
+        streams.printUnescaped("[\n" + String.join(",\n", entries.values()) + "\n]");
         return 0;
     }
 
@@ -64,6 +77,7 @@ public class ExportCommand extends ClientCommand {
     /** Leaves out locks and the keys that expire, because a copy of a lock or an owned key would have no owner. */
     Map<String, String> readEntries(ListOptions list, Consumer<KeyValue> onListed) {
         Map<String, String> entries = new LinkedHashMap<>();
+        characters = 0;
         long listed = ListKeysCommand.forEachKey(client, prefix, list, Long.MAX_VALUE, folder -> {}, entry -> {
             onListed.accept(entry);
             if (entry.expiresAt().isEmpty() && !LockKeys.endsWithHolder(entry.key(), entry.contentType(), false)) {
@@ -92,7 +106,9 @@ public class ExportCommand extends ClientCommand {
     }
 
     /** Compares its input with an export of the same prefix, and writes the differences. */
-    @Command(description = "Stores an export from standard input.", footer = "  trivet import app/ < app.json")
+    @Command(
+            description = {"Stores an export.", "Needs a confirmation before it overwrites or deletes a key."},
+            footer = {"  trivet import app/ --file app.json", "  trivet import app/ --delete --yes < app.json"})
     public static final class Import extends ExportCommand {
         private static final int KEYS_PER_TIMEOUT = 500;
         private static final String BASE64 = "[A-Za-z0-9+/]*={0,2}";
@@ -102,13 +118,24 @@ public class ExportCommand extends ClientCommand {
                 description = "Also deletes the keys that the text lacks, unless they expire or are locked.")
         private boolean delete;
 
-        @Option(names = "--dry-run", description = "Only prints the stored (-) and the new (+) entries that differ.")
-        private boolean dryRun;
+        @Option(
+                names = {"-f", "--file"},
+                paramLabel = "FILE",
+                description = "Default: standard input, which leaves no way to answer a question.")
+        private File file;
+
+        @Mixin
+        private Confirmation confirmation;
 
         private final Set<String> seen = new HashSet<>();
-        private final Set<String> held = new HashSet<>();
         private final Map<String, WriteOptions> conditions = new HashMap<>();
-        private final List<String> changes = new ArrayList<>();
+        private final Set<String> held = new HashSet<>();
+
+        /** The stored (-) and the new (+) entry of each key that differs. */
+        private final Map<String, String> changes = new LinkedHashMap<>();
+
+        private Batch batch;
+        private boolean leavesLockedKeys;
 
         @Override
         protected int run() {
@@ -117,19 +144,11 @@ public class ExportCommand extends ClientCommand {
                         + " 'app' also covers 'apple'. Nothing was changed.");
             }
             JsonArray input = readInput();
-            Map<String, String> stored = readEntries(new ListOptions(), this::noteHolder);
-            Batch batch = client.batch();
-            input.forEach(entry -> putIfChanged(entry, stored, batch));
-            stored.forEach((key, old) -> {
-                if (delete && !seen.contains(key) && mayChange(prefix + key)) {
-                    batch.delete(prefix + key, conditions.get(prefix + key));
-                    changes.add("- " + old);
-                }
-            });
-            if (dryRun) {
-                changes.forEach(streams::printUnescaped);
-                return 0;
+            if (delete && input.isEmpty()) {
+                throw CliFailure.usage("The input has no keys, so --delete would delete all. Nothing was changed."
+                        + " If you want that, use 'trivet delete --prefix'.");
             }
+            confirm(confirmation, "import", () -> plan(input));
             Duration timeout = options.getTimeout().multipliedBy(1 + changes.size() / KEYS_PER_TIMEOUT);
             Map<Integer, TrivetException> failures = batch.execute(timeout).await();
             boolean unchanged = failures.size() == changes.size()
@@ -141,7 +160,37 @@ public class ExportCommand extends ClientCommand {
                 String outcome = "The import is incomplete, and you can repeat it. The first failed write: ";
                 throw new CliFailure(CliFailure.UNKNOWN, outcome + failure.getMessage());
             });
-            return done(JsonObject.of("changed", changes.size()), "Changed keys: " + changes.size() + ".");
+            done(JsonObject.of("changed", changes.size()), "Changed keys: " + changes.size() + ".");
+            return leavesLockedKeys ? CliFailure.CONDITION_FAILED : 0;
+        }
+
+        /** Also fills the batch. */
+        private CommandPlan plan(JsonArray input) {
+            seen.clear();
+            conditions.clear();
+            held.clear();
+            changes.clear();
+            batch = client.batch();
+            leavesLockedKeys = false;
+            Map<String, String> stored = readEntries(new ListOptions(), this::noteStored);
+            input.forEach(entry -> putIfChanged(entry, stored));
+            Map<Boolean, List<String>> written =
+                    changes.keySet().stream().collect(Collectors.partitioningBy(conditions::containsKey));
+            List<String> deleted = new ArrayList<>();
+            stored.forEach((key, old) -> {
+                if (delete && !seen.contains(key) && mayChange(prefix + key)) {
+                    batch.delete(prefix + key, condition(prefix + key));
+                    changes.put(prefix + key, "- " + old);
+                    deleted.add(prefix + key);
+                }
+            });
+            if (confirmation.isDryRun()) {
+                changes.values().forEach(streams::printUnescaped);
+            }
+            return CommandPlan.of(!written.get(true).isEmpty() || !deleted.isEmpty())
+                    .andKeys("Keys to create", written.get(false).size(), written.get(false))
+                    .andKeys("Keys to overwrite", written.get(true).size(), written.get(true))
+                    .andKeys("Keys to delete", deleted.size(), deleted);
         }
 
         @Override
@@ -149,25 +198,33 @@ public class ExportCommand extends ClientCommand {
             return "The prefix has " + keys + ". The import never deletes such keys.";
         }
 
-        private void noteHolder(KeyValue stored) {
+        private void noteStored(KeyValue stored) {
+            conditions.put(
+                    stored.key(), stored.expiresAt().isEmpty() ? LockKeys.whileFree(stored) : new WriteOptions());
             if (LockKeys.isHeld(stored)) {
                 held.add(stored.key());
-            } else if (stored.expiresAt().isEmpty()) {
-                conditions.put(stored.key(), LockKeys.whileFree(stored));
             }
+        }
+
+        /** The plan shows an absent key as new, so the import must not overwrite it if it appears meanwhile. */
+        private WriteOptions condition(String key) {
+            return conditions.getOrDefault(key, new WriteOptions().setIfAbsent());
         }
 
         private boolean mayChange(String key) {
             if (held.contains(key)) {
                 streams.tell("The key '" + key + "' is locked, so it stays unchanged.");
+                leavesLockedKeys = true;
             }
             return !held.contains(key);
         }
 
         private JsonArray readInput() {
-            try {
-                return new JsonArray(Buffer.buffer(streams.input().readNBytes(3 * MAX_CHARACTERS)));
-            } catch (IOException | DecodeException failure) {
+            try (InputStream in = file == null ? streams.input() : new BufferedInputStream(new FileInputStream(file))) {
+                return new JsonArray(Buffer.buffer(in.readNBytes(3 * MAX_CHARACTERS)));
+            } catch (IOException failure) {
+                throw CliFailure.usage("Cannot read the input: " + failure.getMessage() + ". Nothing was changed.");
+            } catch (DecodeException failure) {
                 Matcher line = Pattern.compile("(?s).*line: (\\d+)").matcher(String.valueOf(failure.getMessage()));
                 String where = line.lookingAt() ? " Check line " + line.group(1) + "." : "";
                 throw CliFailure.usage("The input is not a complete JSON array, as 'trivet export' prints it."
@@ -181,7 +238,7 @@ public class ExportCommand extends ClientCommand {
             return CliFailure.usage(name + " " + reason + ". Nothing was changed.");
         }
 
-        private void putIfChanged(Object entry, Map<String, String> stored, Batch batch) {
+        private void putIfChanged(Object entry, Map<String, String> stored) {
             if (!(entry instanceof JsonObject json
                     && json.size() == 3
                     && json.getValue("key") instanceof String key
@@ -203,9 +260,12 @@ public class ExportCommand extends ClientCommand {
             if (LockKeys.endsWithHolder(prefix + key, type, false)) {
                 streams.tell("The entry '" + key + "' is a lock, so it is left out.");
             } else if (!wanted.equals(stored.get(key)) && mayChange(prefix + key)) {
-                WriteOptions condition = conditions.getOrDefault(prefix + key, new WriteOptions());
-                batch.put(prefix + key, Buffer.buffer(value), condition.setContentType(freeType));
-                changes.add((stored.containsKey(key) ? "- " + stored.get(key) + "\n" : "") + "+ " + wanted);
+                batch.put(
+                        prefix + key,
+                        Buffer.buffer(value),
+                        condition(prefix + key).setContentType(freeType));
+                changes.put(
+                        prefix + key, (stored.containsKey(key) ? "- " + stored.get(key) + "\n" : "") + "+ " + wanted);
             }
         }
     }

@@ -1,19 +1,27 @@
 package io.trivet.cli.keys;
 
+import static io.trivet.api.impl.DurationText.format;
+
 import io.trivet.api.KeyHistory;
-import io.trivet.api.impl.DurationText;
+import io.trivet.api.KeyPage;
+import io.trivet.api.ListOptions;
 import io.trivet.cli.admin.StatusCommands;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.terminal.AlignedTable;
 import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.CommandPlan;
+import io.trivet.cli.terminal.Confirmation;
 import io.trivet.cli.terminal.EntryFormat;
 import io.trivet.core.history.HistoryRule;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -48,6 +56,9 @@ public final class HistoryCommand extends ClientCommand {
     @Option(names = "--prefix", description = "With erase: covers all keys that start with KEY, also deleted keys.")
     private boolean prefix;
 
+    @Mixin
+    private Confirmation confirmation;
+
     static final class Actions implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
@@ -76,12 +87,58 @@ public final class HistoryCommand extends ClientCommand {
             throw CliFailure.usage(
                     "--versions must be between 1 and " + HistoryRule.MAX_VERSIONS + ". Nothing was changed.");
         }
+        confirm(confirmation, "drop", () -> planRule(keys));
         var rule = client.admin().keepHistory(keys, count, retention);
         return done(rule.await(), "The keys in '" + keys + "' now have a history, so deleted values stay readable.");
     }
 
+    private CommandPlan planRule(String keys) {
+        return ruleOf(keys, client.admin().historyRules().await())
+                .map(old -> {
+                    int versions = old.getInteger("versions");
+                    long millis = old.getLong("for_ms");
+                    int newVersions = count == null ? versions : count;
+                    long newMillis = retention == null ? millis : retention.toMillis();
+                    return CommandPlan.of(
+                            newVersions < versions || newMillis < millis,
+                            "The keys in '%s' will keep %d versions for %s, instead of %d for %s."
+                                    .formatted(keys, newVersions, format(newMillis), versions, format(millis)),
+                            "Versions beyond these limits are dropped for good.");
+                })
+                .orElse(CommandPlan.of(false, "The keys in '" + keys + "' will get a history."));
+    }
+
+    private static Optional<JsonObject> ruleOf(String keys, JsonObject all) {
+        return StatusCommands.objects(all, "rules")
+                .filter(rule -> rule.getString("prefix").equals(keys))
+                .findAny();
+    }
+
+    /** The plan is not worked out again, because it covers the later versions of busy keys too. */
+    private void confirmLoss(String word, String start, boolean isPrefix, boolean asksAlways) {
+        List<String> named = new ArrayList<>();
+        long keys = 0;
+        ListOptions list = new ListOptions().setValues(false).setHistoryBytes(true);
+        do {
+            KeyPage page = client.list(start, list).await();
+            for (String key : page.historyBytes().keySet()) {
+                if ((isPrefix || key.equals(start)) && ++keys <= CommandPlan.NAMED_KEYS) {
+                    named.add(key);
+                }
+            }
+            list.setAfter(page.next().orElse(null));
+        } while (isPrefix && list.getAfter() != null);
+        String subject = (isPrefix ? "The keys in '" : "The key '") + start;
+        CommandPlan plan = CommandPlan.of(
+                        asksAlways || keys > 0, subject + "' will lose all earlier versions for good.")
+                .andKeys("Keys with a history", keys, named);
+        confirm(confirmation, word, () -> plan);
+    }
+
     private int stop(String keys) {
         JsonObject before = client.admin().historyRules().await();
+        // After a recovery, partitions can have histories under a rule that is not listed.
+        confirmLoss("drop", keys, true, ruleOf(keys, before).isPresent());
         // The request also completes an earlier stop whose outcome was unknown, so it is sent even without a rule.
         client.admin().stopHistory(keys).await();
         StatusCommands.requirePrefix(before, "rules", keys, "trivet history rules");
@@ -90,6 +147,7 @@ public final class HistoryCommand extends ClientCommand {
 
     private int erase(String key) {
         UndoCommand.warnOfMissingPrefix(streams, key, prefix);
+        confirmLoss("erase", key, prefix, true);
         boolean hadHistory = client.admin().eraseHistory(key, prefix).await();
         if (!hadHistory) {
             streams.tell("Warning: there was no history to erase. Check the spelling, unless you erased it before.");
@@ -104,7 +162,7 @@ public final class HistoryCommand extends ClientCommand {
         JsonObject all = client.admin().historyRules().await();
         AlignedTable table = new AlignedTable().row("PREFIX", "VERSIONS", "FOR", "UNDO BACK TO");
         StatusCommands.objects(all, "rules").forEach(rule -> {
-            String text = DurationText.format(rule.getLong("for_ms"));
+            String text = format(rule.getLong("for_ms"));
             table.row(rule.getString("prefix"), rule.getInteger("versions"), text, rule.getString("since"));
         });
         return printResult(all, () -> table.print(streams));

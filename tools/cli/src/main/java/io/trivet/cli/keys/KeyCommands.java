@@ -11,6 +11,8 @@ import io.trivet.api.WriteResult;
 import io.trivet.cli.connection.ClientCommand;
 import io.trivet.cli.keys.SupervisedCommand.Leftovers;
 import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.CommandPlan;
+import io.trivet.cli.terminal.Confirmation;
 import io.trivet.cli.terminal.EntryFormat;
 import io.trivet.cli.terminal.PrintableText;
 import io.vertx.core.Future;
@@ -263,23 +265,18 @@ public final class KeyCommands {
     }
 
     @Command(
-            description = "Deletes a key, or all keys with a prefix.",
+            description = {"Deletes a key, or all keys with a prefix.", "Only --prefix needs a confirmation."},
             footer = {
                 "  trivet delete greeting",
                 "  trivet delete greeting --if-match \"$etag\"",
                 "  trivet delete --prefix tmp/ --dry-run"
             })
     public static final class Delete extends Write {
-        private static final int PREVIEW_LINES = 10;
-
         @Option(names = "--prefix", description = "Deletes all keys that start with KEY, one by one.")
         private boolean prefix;
 
-        @Option(names = "--dry-run", description = "With --prefix: only lists the keys.")
-        private boolean dryRun;
-
-        @Option(names = "--yes", description = "With --prefix: does not ask for confirmation on a terminal.")
-        private boolean confirmed;
+        @Mixin
+        private Confirmation confirmation;
 
         @Mixin
         private RangeOptions range;
@@ -290,44 +287,42 @@ public final class KeyCommands {
                         "--prefix must not be empty, and takes neither --if-match nor --idempotency-key.");
             }
             range.requireWithin(key);
-            if (dryRun) {
-                ListOptions withoutValues = new ListOptions().setValues(false).setRange(range.start, range.end);
-                long listed =
-                        ListKeysCommand.forEachKey(client, key, withoutValues, Long.MAX_VALUE, folder -> {}, entry -> {
-                            if (shared.json()) {
-                                streams.printJson(EntryFormat.json(entry));
-                            } else {
-                                streams.printFields(entry.key());
-                            }
-                        });
-                streams.tell("Keys that would be deleted: " + listed + ". Nothing was changed.");
-                return 0;
+            if (confirmation.isDryRun()) {
+                listKeys();
             }
-            String from = range.start == null ? "" : "', from '" + range.start;
-            String below = range.end == null ? "" : "', below '" + range.end;
-            String selected = PrintableText.line(key + from + below);
-            if (!confirmed && streams.inputIsTerminal() && streams.outputIsTerminal() && streams.errorIsTerminal()) {
-                preview(selected);
-                askToType("delete");
-            }
-            streams.tellPerson("Deleting the keys that start with '" + selected + "' ...");
+            CommandPlan plan = plan();
+            confirm(confirmation, "delete", () -> plan);
+            streams.tellPerson("Deleting ...");
             long deleted = client.deletePrefix(key, range.start, range.end).await();
             return done(JsonObject.of("prefix", key, "deleted", deleted), "Deleted keys: " + deleted + ".");
         }
 
+        private void listKeys() {
+            ListKeysCommand.forEachKey(client, key, withoutValues(), Long.MAX_VALUE, folder -> {}, entry -> {
+                if (shared.json()) {
+                    streams.printJson(EntryFormat.json(entry));
+                } else {
+                    streams.printFields(entry.key());
+                }
+            });
+        }
+
         /** Shows each folder as one line. Otherwise the many keys in "app/" would hide that "apple" matches too. */
-        private void preview(String selected) {
+        private CommandPlan plan() {
             long count = client.count(key, range.start, range.end).await();
-            ListOptions overview = new ListOptions()
-                    .setValues(false)
-                    .setRange(range.start, range.end)
-                    .setDelimiter("/")
-                    .setLimit(PREVIEW_LINES);
-            KeyPage page = client.list(key, overview).await();
-            streams.tell("Keys that start with '" + selected + "': " + count);
-            page.folders().forEach(folder -> streams.tell("  " + PrintableText.line(folder) + "..."));
-            page.entries().forEach(entry -> streams.tell("  " + PrintableText.line(entry.key())));
-            page.next().ifPresent(more -> streams.tell("To see all keys, cancel and add --dry-run."));
+            KeyPage page = client.list(key, withoutValues().setDelimiter("/").setLimit(CommandPlan.NAMED_KEYS))
+                    .await();
+            String from = range.start == null ? "" : "', from '" + range.start;
+            String below = range.end == null ? "" : "', below '" + range.end;
+            return CommandPlan.of(true, "Keys that start with '" + key + from + below + "': " + count)
+                    .and(page.folders().stream().map(folder -> "  " + folder + "..."))
+                    .and(page.entries().stream().map(entry -> "  " + entry.key()))
+                    .and(page.next().stream().map(more -> "  and more, which --dry-run lists"))
+                    .and(Stream.of("This deletes them all, and may delete such keys that are written meanwhile."));
+        }
+
+        private ListOptions withoutValues() {
+            return new ListOptions().setValues(false).setRange(range.start, range.end);
         }
 
         @Override
@@ -335,7 +330,7 @@ public final class KeyCommands {
             if (prefix) {
                 return deletePrefix();
             }
-            if (dryRun || range.start != null || range.end != null) {
+            if (confirmation.isDryRun() || range.start != null || range.end != null) {
                 throw CliFailure.usage("--dry-run, --start and --end need --prefix.");
             }
             if (!await(client.delete(key, options())::await)) {

@@ -9,6 +9,8 @@ import io.trivet.api.UndoPlan;
 import io.trivet.api.impl.Plurals;
 import io.trivet.cli.terminal.AlignedTable;
 import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.CommandPlan;
+import io.trivet.cli.terminal.Confirmation;
 import io.trivet.cli.terminal.DurationArgument;
 import io.trivet.cli.terminal.PrintableText;
 import io.trivet.cli.terminal.StandardStreams;
@@ -17,8 +19,10 @@ import io.vertx.core.json.JsonObject;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
@@ -34,17 +38,14 @@ public final class UndoCommand extends KeyCommands.OnKey {
     @Option(names = "--to", paramLabel = "TIME", description = "10m (ago) or an ISO time. Default: previous version.")
     private String to;
 
-    @Option(names = "--dry-run", description = "Only shows the plan.")
-    private boolean dryRun;
-
     @Option(names = "--skip-unknown", description = "Leaves out the keys whose earlier state is unknown.")
     private boolean skipUnknown;
 
     @Option(names = "--force", description = "Allows splitting a transaction, or unclear times.")
     private boolean force;
 
-    @Option(names = "--yes", description = "Does not ask for confirmation on a terminal.")
-    private boolean confirmed;
+    @Mixin
+    private Confirmation confirmation;
 
     @Override
     protected int run() {
@@ -128,21 +129,16 @@ public final class UndoCommand extends KeyCommands.OnKey {
 
     private List<String> apply(UndoPlan plan) {
         int count = plan.steps().size();
-        String manner = plan.atomic() ? "in one transaction" : "in batches. This undo is too large to be atomic";
-        streams.tell(
-                count == 0
-                        ? "There is nothing to undo. For a change that the history lacks, restore a backup."
-                        : "Keys to change: " + count + ", " + manner + ".");
-        String advice =
-                plan.to().map(time -> "To repeat this undo, use: --to " + time).orElse("");
-        plan.to().ifPresent(time -> streams.tell(advice));
-        if (dryRun || count == 0) {
-            streams.tell("Nothing was changed.");
+        if (count == 0) {
+            streams.tell("There is nothing to undo. For a change that the history lacks, restore a backup.");
             return List.of();
         }
-        if (!confirmed && streams.inputIsTerminal() && streams.errorIsTerminal()) {
-            askToType("undo");
-        }
+        String manner = plan.atomic() ? "in one transaction" : "in batches. This undo is too large to be atomic";
+        Optional<String> repeat = plan.to().map(time -> "To repeat this undo, use: --to " + time);
+        CommandPlan shown = CommandPlan.of(true, "Keys to change: " + count + ", " + manner + ".")
+                .and(repeat.stream());
+        // Each step has its own condition, so a key that changes meanwhile is left alone.
+        confirm(confirmation, "undo", () -> shown);
         try {
             List<String> left = client.undo(
                             plan, done -> streams.tell(done + " of " + Plurals.count(count, "key") + " ..."))
@@ -150,7 +146,7 @@ public final class UndoCommand extends KeyCommands.OnKey {
             streams.tell("Changed keys: " + (count - left.size()) + ".");
             return left;
         } catch (OutcomeUnknownException unknown) {
-            throw new CliFailure(CliFailure.UNKNOWN, (unknown.getMessage() + " " + advice).strip());
+            throw new CliFailure(CliFailure.UNKNOWN, (unknown.getMessage() + " " + repeat.orElse("")).strip());
         } catch (NotDoneException refused) {
             if (plan.atomic() && refused.type().equals("content-too-large")) {
                 return apply(plan.inBatches());

@@ -26,25 +26,35 @@ import java.util.stream.Stream;
 /**
  * One cluster's entry in the private file of a person's sign-ins.
  *
+ * @param urls the nodes that the command calls
+ * @param knownNodes all nodes of the same cluster that the person's client file names
  * @param tls the paths of the authorities and the client certificate. They are part of the cluster's name, because one
  *     URL, such as that of a forwarded port, can lead to several clusters.
  */
-public record LoginFile(Path file, List<String> urls, List<String> tls) {
+public record LoginFile(Path file, List<String> urls, List<String> knownNodes, List<String> tls) {
     private static final long LOCK_TIMEOUT_SECONDS = 30;
     private static final String PRIVATE = "rw-------";
 
-    public static LoginFile of(Path file, TrivetClientOptions cluster) {
+    public static LoginFile of(Path file, TrivetClientOptions cluster, List<String> knownNodes) {
         List<String> tls = Stream.of(cluster.getCaPath(), cluster.getCertPath())
                 .map(path -> path == null
                         ? ""
                         : Path.of(path).toAbsolutePath().normalize().toString())
                 .toList();
-        return new LoginFile(file, cluster.getAddresses(), tls);
+        return new LoginFile(file, cluster.getAddresses(), knownNodes, tls);
     }
 
-    /** Returns a sign-in only if it was made for all these URLs, so that its token never goes to another cluster. */
+    /** Returns a sign-in only if it was made for these nodes, so that its token never goes to another cluster. */
     public Optional<Login> read() {
         return find(entries()).map(Login::of);
+    }
+
+    /** Returns the URLs of a sign-in that may be for this cluster, but that {@link #read} does not use. */
+    public Optional<List<?>> findSimilar() {
+        return entries().stream()
+                .filter(entry -> hasTls(entry) && !tls.get(0).isEmpty() || namesKnownNode(entry))
+                .findFirst()
+                .map(LoginFile::urlsOf);
     }
 
     /** A compromised cluster could name the client of another cluster, and then use the person's token there. */
@@ -101,12 +111,16 @@ public record LoginFile(Path file, List<String> urls, List<String> tls) {
 
     private Optional<JsonObject> find(List<JsonObject> entries) {
         return entries.stream()
-                .filter(entry -> hasTls(entry) && urlsOf(entry).containsAll(urls))
+                .filter(entry -> hasTls(entry) && (urlsOf(entry).containsAll(urls) || namesKnownNode(entry)))
                 .findFirst();
     }
 
     private boolean isSameCluster(JsonObject entry) {
-        return hasTls(entry) && !Collections.disjoint(urlsOf(entry), urls);
+        return hasTls(entry) && (!Collections.disjoint(urlsOf(entry), urls) || namesKnownNode(entry));
+    }
+
+    private boolean namesKnownNode(JsonObject entry) {
+        return !Collections.disjoint(urlsOf(entry), knownNodes);
     }
 
     private boolean hasTls(JsonObject entry) {

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
 
 /** Calls an OpenID Connect provider. Every method blocks, follows no redirect, and fails with a {@link CliFailure}. */
@@ -117,7 +118,11 @@ public final class ProviderClient {
             }
             return json;
         } catch (CompletionException unreachable) {
-            throw failure("cannot be reached (" + unreachable.getCause() + ")");
+            throw failure(
+                    unreachable.getCause() instanceof SSLHandshakeException refused
+                            ? "has no trusted certificate (" + refused + "). If it has a private authority, give"
+                                    + " that file to 'trivet login --provider-cacert'"
+                            : "cannot be reached (" + unreachable.getCause() + ")");
         } catch (DecodeException invalid) {
             throw failure("has sent malformed JSON");
         }

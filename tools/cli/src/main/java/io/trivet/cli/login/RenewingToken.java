@@ -4,25 +4,35 @@ import io.trivet.cli.terminal.CliFailure;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Supplies and renews the token of a sign-in. While the provider is down, the token lasts until it expires. */
 public final class RenewingToken implements Supplier<Future<String>> {
     private static final long RETRY_MILLIS = 5_000;
+    private static final long EXIT_WAIT_MILLIS = 2_000;
 
     private final LoginFile file;
+    private final String advice;
     private volatile Login login;
-    private CompletableFuture<Void> renewal = CompletableFuture.completedFuture(null);
+    private volatile CompletableFuture<Void> renewal = CompletableFuture.completedFuture(null);
     private long nextAttempt;
 
-    /** Blocks for the first renewal, so that the renewal does not count towards the timeout of a request. */
-    public RenewingToken(LoginFile file, Login saved) {
+    /**
+     * Blocks only to renew an expired token, so that this does not count towards the timeout of a request. A short
+     * command leaves a valid token alone, so that a silent provider cannot delay it.
+     *
+     * @param advice ends the message about an expired token
+     */
+    public RenewingToken(LoginFile file, Login saved, String advice) {
         this.file = file;
         this.login = saved;
-        if (saved.needsRenewal()) {
+        this.advice = advice;
+        if (saved.hasExpired()) {
             renew();
-            nextAttempt = System.currentTimeMillis() + RETRY_MILLIS;
         }
+        Runtime.getRuntime().addShutdownHook(new Thread(this::awaitRenewalBriefly));
+        nextAttempt = Math.min(System.currentTimeMillis() + RETRY_MILLIS, login.expiresAt());
     }
 
     @Override
@@ -36,6 +46,14 @@ public final class RenewingToken implements Supplier<Future<String>> {
                 : Future.succeededFuture(login.accessToken());
     }
 
+    /** The provider may already have replaced the refresh token, and an exit would lose the new one. */
+    private void awaitRenewalBriefly() {
+        renewal.copy()
+                .exceptionally(failure -> null)
+                .completeOnTimeout(null, EXIT_WAIT_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
+    }
+
     private void renew() {
         try {
             // Another command may have renewed the token already.
@@ -47,7 +65,8 @@ public final class RenewingToken implements Supplier<Future<String>> {
                 throw new CliFailure(
                         failure.exitCode(),
                         "Your token has expired, and cannot be renewed. " + failure.getMessage()
-                                + " Run 'trivet login' to sign in again, or 'trivet logout' to stop using this token.");
+                                + " Run 'trivet login' to sign in again, or 'trivet logout' to stop using this token."
+                                + advice);
             }
         }
     }

@@ -6,6 +6,7 @@ import java.util.Map;
 
 /** Ends a command with a message and an exit code. Scripts depend on the codes, so never change them. */
 public final class CliFailure extends RuntimeException {
+    public static final int DRY_RUN = 0;
     public static final int LOCAL = 1;
     public static final int USAGE = 2;
     public static final int NOT_FOUND = 3;

@@ -51,7 +51,7 @@ public final class StandardStreams {
     /** Java cannot tell which of its streams are terminals, so the launcher script passes that in. */
     public static StandardStreams ofProcess() {
         String terminals = Objects.requireNonNullElseGet(
-                System.getProperty("trivet.terminals"), () -> System.console() == null ? "" : "01");
+                System.getProperty("trivet.terminals"), () -> System.console() == null ? "" : "012");
         boolean plain = !System.getenv().getOrDefault("NO_COLOR", "").isEmpty() || "dumb".equals(System.getenv("TERM"));
         return new StandardStreams(
                 System.in,
@@ -125,7 +125,7 @@ public final class StandardStreams {
         }
     }
 
-    public String ask(String question) {
+    String ask(String question) {
         err.append(question).flush();
         StringBuilder answer = new StringBuilder();
         try {

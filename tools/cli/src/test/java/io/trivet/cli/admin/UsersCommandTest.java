@@ -10,14 +10,18 @@ import io.trivet.auth.Identity;
 import io.trivet.auth.StoredToken;
 import io.trivet.auth.UserDirectory;
 import io.trivet.auth.UsersJson;
+import io.trivet.cli.terminal.StandardStreams;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,9 +48,13 @@ final class UsersCommandTest {
         StringWriter err = new StringWriter();
         String[] arguments = Stream.concat(Stream.of(line.split(" ")), Stream.of("--file=" + file))
                 .toArray(String[]::new);
+        UsersCommand command = new UsersCommand();
+        OutputStream unread = OutputStream.nullOutputStream();
+        command.useRuntime(
+                null, Map.of(), new StandardStreams(InputStream.nullInputStream(), unread, unread, "", true));
         assertEquals(
                 exitCode,
-                new CommandLine(new UsersCommand())
+                new CommandLine(command)
                         .setOut(new PrintWriter(out))
                         .setErr(new PrintWriter(err))
                         .execute(arguments),
@@ -64,7 +72,7 @@ final class UsersCommandTest {
 
     @Test
     void aProvidersUserGetsNoToken() {
-        assertEquals("", run(0, "add admins --role operator --oidc-group ops --oidc-subject ada"));
+        assertEquals("", run(0, "add admins --role operator --yes --oidc-group ops --oidc-subject ada"));
 
         assertTrue(run(0, "list").matches("(?s).*OIDC subject ada\\s+OIDC group ops"));
         assertTrue(run(2, "add others --role viewer --oidc-group ops").contains("only once"));
@@ -86,21 +94,21 @@ final class UsersCommandTest {
                 Optional.of(Instant.parse("2999-01-31T00:00:00Z")),
                 authenticate(second).result().expires());
 
-        run(0, "remove shop");
+        run(0, "remove shop --yes");
         assertTrue(authenticate(second).failed());
     }
 
     @Test
     void anOperatorHasAllKeysUnlessPrefixesAreGiven() {
-        assertEquals("", run(0, "add ada --role operator --no-token"));
-        run(0, "add bob --role operator --read a/");
+        assertEquals("", run(0, "add ada --role operator --yes --no-token"));
+        run(0, "add bob --role operator --yes --read a/");
         assertTrue(run(0, "list").contains("ada: operator, reads all keys, writes all keys"));
         assertTrue(run(0, "list").contains("bob: operator, reads 'a/', writes no keys"));
     }
 
     @ParameterizedTest
     @CsvSource({
-        "add shop --role operator, 1, already exists",
+        "add shop --role operator --yes, 1, already exists",
         "add a --role admin, 2, the role must be",
         "add a --role viewer --write a, 2, the role viewer cannot write",
         "add a --role client --read a/*, 2, no wildcards",
@@ -123,13 +131,13 @@ final class UsersCommandTest {
     @Test
     void doesNotOverwriteAnInvalidFile() throws IOException {
         Files.writeString(file, "{");
-        run(1, "add ada --role operator");
+        run(1, "add ada --role operator --yes");
         assertEquals("{", Files.readString(file));
     }
 
     @Test
     void newPermissionsKeepTheTokens() throws IOException {
-        run(0, "set shop --role viewer --read a/");
+        run(0, "set shop --role viewer --read a/ --yes");
         assertEquals(
                 List.of("a/"),
                 authenticate(token).result().users().get(0).read().texts());

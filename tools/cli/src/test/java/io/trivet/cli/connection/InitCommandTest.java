@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.trivet.auth.StoredToken;
 import io.trivet.auth.UserEntry;
 import io.trivet.auth.UsersJson;
+import io.trivet.cli.terminal.StandardStreams;
 import io.trivet.client.TrivetClientOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -146,15 +147,20 @@ final class InitCommandTest {
     void theVariablesOverrideTheTokenOfTheClientFile() {
         String file = out.resolve("backup.token").toString();
         Map<String, String> environment = new HashMap<>(Map.of("HOME", home.toString(), "TRIVET_TOKEN_FILE", file));
-        assertEquals(file, new ClusterOptions().toClientOptions(environment).getTokenFile());
+        assertEquals(
+                file,
+                new ClusterOptions()
+                        .toClientOptions(environment, StandardStreams.ofProcess())
+                        .getTokenFile());
         environment.put("TRIVET_TOKEN", "t");
-        TrivetClientOptions options = new ClusterOptions().toClientOptions(environment);
+        TrivetClientOptions options = new ClusterOptions().toClientOptions(environment, StandardStreams.ofProcess());
         assertEquals("t", options.getToken());
         assertNull(options.getTokenFile());
     }
 
     private static TrivetClientOptions optionsFor(String urls) {
-        return new ClusterOptions().toClientOptions(Map.of("HOME", home.toString(), "TRIVET_URL", urls));
+        return new ClusterOptions()
+                .toClientOptions(Map.of("HOME", home.toString(), "TRIVET_URL", urls), StandardStreams.ofProcess());
     }
 
     @ParameterizedTest

@@ -18,7 +18,10 @@ public record Terminal(PrintStream out, PrintStream err, boolean interactive) {
     }
 
     public static Terminal standard() {
-        return new Terminal(stream(FileDescriptor.out), stream(FileDescriptor.err), Boolean.getBoolean("trivet.live"));
+        return new Terminal(
+                stream(FileDescriptor.out),
+                stream(FileDescriptor.err),
+                System.getProperty("trivet.terminals", "").contains("1"));
     }
 
     private static PrintStream stream(FileDescriptor descriptor) {

@@ -148,9 +148,14 @@ public final class ClusterManifests {
         return objects("backup", values().set("pod", pod));
     }
 
-    public Job restore() {
+    /** @param release the release of the cluster's image */
+    public Job restore(String release) {
         List<String> arguments =
                 new ArrayList<>(List.of(spec.at("/restore/from").asText()));
+        // A second attempt finds keys in the cluster, and would ask before it adds the quotas. 2.0 lacks this option.
+        if (!release.startsWith("2.0.")) {
+            arguments.add("--yes");
+        }
         ObjectNode input = select("image", "imagePullSecrets", "restore");
         for (String prefix : cluster.sites().prefixesFromOtherSites()) {
             // Kubernetes expands $(NAME) in arguments, and turns $$ into $.

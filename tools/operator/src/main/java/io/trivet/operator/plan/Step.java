@@ -34,6 +34,15 @@ public record Step(Action action, int target, String reason, String message) {
         return new Step(Action.NONE, 0, "Done", message);
     }
 
+    /** After a second cluster has replaced the first, a surplus worker's disk may hold the last copy of old keys. */
+    public Step keepingDisks() {
+        return switch (action) {
+            case DRAIN, LEAVE, REMOVE, SHRINK ->
+                waiting("Replaced", "Keeping all workers, because their disks may have keys of the first cluster.");
+            case NONE, WAIT, GROW, FINALIZE, UNDRAIN, RESTART -> this;
+        };
+    }
+
     public boolean isDone() {
         return action == Action.NONE && this != PAUSED;
     }

@@ -288,14 +288,14 @@ final class ClusterManifestsTest {
 
     @Test
     void aRestoreLeavesOutTheKeysThatWouldBlockThePlan() {
-        assertEquals("restore s3://b/ --skip=a$$/ --skip=eu/ --skip=us/", restoreCommand(LINKED));
-        assertEquals("restore s3://b/ --skip=us/", restoreCommand(LINKED.replace("false", "true")));
-        assertEquals("restore s3://b/", restoreCommand(LINKED.replaceFirst(", us: .*", "}")));
+        assertEquals("restore s3://b/ --yes --skip=a$$/ --skip=eu/ --skip=us/", restoreCommand(LINKED));
+        assertEquals("restore s3://b/ --yes --skip=us/", restoreCommand(LINKED.replace("false", "true")));
+        assertEquals("restore s3://b/ --yes", restoreCommand(LINKED.replaceFirst(", us: .*", "}")));
     }
 
     private static String restoreCommand(String spec) {
         PodTemplateSpec pod =
-                new ClusterManifests(demo(spec)).restore().getSpec().getTemplate();
+                new ClusterManifests(demo(spec)).restore("2.1.0").getSpec().getTemplate();
         return String.join(" ", pod.getSpec().getContainers().get(0).getArgs());
     }
 

@@ -3,6 +3,7 @@ package io.trivet.operator.plan;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.trivet.api.ClusterVerdict;
 import io.trivet.operator.manifest.TestResources;
@@ -98,6 +99,8 @@ final class StepPlannerTest {
                 seen);
 
         assertEquals(expected, step.action() + (expected.contains(" ") ? " " + step.target() : ""), step.message());
+        assertTrue(!List.of(Step.Action.SHRINK, Step.Action.REMOVE)
+                .contains(step.keepingDisks().action()));
         assertEquals(Step.PAUSED, StepPlanner.next(TestResources.demo("{paused: true}"), seen));
     }
 

@@ -1,4 +1,4 @@
-package io.trivet.worker;
+package io.trivet.refill;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,5 +1,9 @@
-package io.trivet.worker;
+package io.trivet.refill;
 
+import io.trivet.cli.terminal.CliFailure;
+import io.trivet.cli.terminal.CommandPlan;
+import io.trivet.cli.terminal.Confirmation;
+import io.trivet.cli.terminal.StandardStreams;
 import io.trivet.core.upgrade.Release;
 import io.trivet.membership.ClusterMembership;
 import io.trivet.membership.ProcessExit;
@@ -11,6 +15,8 @@ import io.trivet.settings.Configuration;
 import io.trivet.settings.InvalidSettingsException;
 import io.trivet.transport.cluster.ClusterConnection;
 import io.trivet.transport.rpc.MessageBatch;
+import io.trivet.worker.WorkerSettings;
+import io.trivet.worker.WorkerVerticle;
 import io.trivet.worker.role.RefillQuorumCheck;
 import io.trivet.worker.role.WorkerExit;
 import io.trivet.worker.store.DatabaseEraser;
@@ -25,15 +31,14 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.pgclient.PgConnectOptions;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Scanner;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -47,7 +52,7 @@ import picocli.CommandLine.Spec;
                     + " other workers refill it.",
             "%nUse it after the database was restored, has failed over or is damaged. Run it where the worker runs,"
                     + " with the worker's settings. It refuses unless the other workers have a quorum for every"
-                    + " partition.",
+                    + " partition, and no damage.",
             "%nIn DATA_DIR, the old database is kept under another name. The new database uses the newest"
                     + " installed PostgreSQL, so this command also upgrades to a new major version."
         },
@@ -85,8 +90,11 @@ public final class RefillCommand implements Callable<Integer> {
             description = "Stops this systemd unit first, starts it again, and waits until the refill is complete.")
     private String unit;
 
-    @Option(names = "--yes", description = "Does not ask for confirmation.")
-    private boolean confirmed;
+    @Option(names = "--force", description = "Goes on although other workers are damaged. This can lose keys.")
+    private boolean force;
+
+    @Mixin
+    private Confirmation confirmation;
 
     @Option(
             names = {"-h", "--help"},
@@ -94,6 +102,7 @@ public final class RefillCommand implements Callable<Integer> {
             description = "Shows this help.")
     private boolean help;
 
+    private boolean confirmed;
     private WorkerSettings settings;
     private StoreContext store;
     private Optional<SavedMap> saved = Optional.empty();
@@ -120,6 +129,9 @@ public final class RefillCommand implements Callable<Integer> {
         } catch (EraseFailedException failure) {
             return fail("The database of " + name + " may not be empty yet: " + failure.getMessage()
                     + ". Run this command again");
+        } catch (CliFailure unconfirmed) {
+            spec.commandLine().getErr().println(unconfirmed.getMessage());
+            return unconfirmed.exitCode() == CliFailure.DRY_RUN ? 0 : 1;
         } catch (IOException | RuntimeException refusal) {
             int code = fail("Nothing was deleted. Cannot refill " + name + ": " + WorkerExit.messageOf(refusal));
             if (stoppedUnit) {
@@ -161,7 +173,7 @@ public final class RefillCommand implements Callable<Integer> {
             throw new IllegalStateException(RefillQuorumCheck.ONE_REPLICA);
         }
         // The node must not stay stopped while the question is open.
-        confirm("This stops " + unit + ", and " + describeEffect());
+        confirm("This stops " + unit + ", and checks the other workers. If they have all keys, it " + describeEffect());
         print("Stopping " + unit + ".");
         new SystemdUnit(unit).stop(loop.owner());
         return running;
@@ -237,7 +249,7 @@ public final class RefillCommand implements Callable<Integer> {
                 clusterId,
                 membership.maps().newest(),
                 membership.nodeList().liveNodes());
-        Optional<String> objection = check.objection();
+        Optional<String> objection = check.objection().or(() -> force ? Optional.empty() : check.objectionForDamage());
         if (objection.isEmpty()) {
             result.complete();
         } else if (scheduler.nowMillis() >= deadline) {
@@ -251,17 +263,13 @@ public final class RefillCommand implements Callable<Integer> {
     }
 
     private void confirm(String effect) {
-        if (confirmed) {
-            return;
+        if (!confirmed) {
+            String name = settings.server().name();
+            String risk = force ? " With --force, keys that are damaged on the other workers can be lost." : "";
+            CommandPlan plan = CommandPlan.of(true, effect, name + " then joins as a new worker." + risk);
+            confirmation.require(StandardStreams.ofProcess(), name, () -> plan);
+            confirmed = true;
         }
-        String name = settings.server().name();
-        print(effect);
-        print("Type " + name + " to continue:");
-        Scanner input = new Scanner(System.in, StandardCharsets.UTF_8);
-        if (!input.hasNextLine() || !input.nextLine().strip().equals(name)) {
-            throw new IllegalStateException("you did not confirm. Type the worker's name, or pass --yes");
-        }
-        confirmed = true;
     }
 
     private <T> T onLoop(Supplier<Future<T>> step) {

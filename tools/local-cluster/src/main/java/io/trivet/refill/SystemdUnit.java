@@ -1,4 +1,4 @@
-package io.trivet.worker;
+package io.trivet.refill;
 
 import io.trivet.server.NodeServer;
 import io.vertx.core.Vertx;

@@ -1,4 +1,4 @@
-package io.trivet.worker;
+package io.trivet.refill;
 
 import io.trivet.core.topology.ClusterMap;
 import io.trivet.core.topology.PartitionConfig;

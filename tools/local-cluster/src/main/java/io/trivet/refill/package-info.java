@@ -1,0 +1,2 @@
+/** The command {@code trivet refill}, which empties the database of a stopped worker. */
+package io.trivet.refill;
