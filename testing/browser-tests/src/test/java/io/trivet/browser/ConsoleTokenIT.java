@@ -134,6 +134,7 @@ final class ConsoleTokenIT {
         assertThat(page.locator("#key-detail")).containsText("Saved as version 1");
 
         page.click("#user");
+        page.click("#sign-out");
         enter(page, "viewer");
         assertThat(page.locator("#user")).containsText("a-viewer");
         assertThat(page.locator("#value")).hasValue("sweet");
@@ -163,6 +164,7 @@ final class ConsoleTokenIT {
         sendAsLead(page, "POST", "/v1/locks/job?prefix=shop/locks/&lease=1h&owner=Ann");
         screen.pretendQuota("shop/");
         page.click("#user");
+        page.click("#sign-out");
         assertThat(page.locator("#token-dialog")).isVisible();
         List<String> urls = new ArrayList<>();
         page.onRequest(request -> urls.add(request.url()));

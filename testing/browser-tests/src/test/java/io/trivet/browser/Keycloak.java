@@ -30,10 +30,11 @@ final class Keycloak implements AutoCloseable {
     private static final String REALM = """
             {"realm": "%1$s", "enabled": true, "accessTokenLifespan": 10, "revokeRefreshToken": true,
              "oauth2DevicePollingInterval": 1,
-             "groups": [{"name": "shop"}, {"name": "ads"}],
+             "groups": [{"name": "shop"}, {"name": "ads", "subGroups": [{"name": "platform"}]}],
              "users": [{"username": "ann", "enabled": true, "email": "ann@example.com",
                         "firstName": "A", "lastName": "N",
-                        "groups": ["/shop", "/ads"], "credentials": [{"type": "password", "value": "%3$s"}]}],
+                        "groups": ["/shop", "/ads", "/ads/platform"],
+                        "credentials": [{"type": "password", "value": "%3$s"}]}],
              "clients": [
               {"clientId": "wiki", "publicClient": true, "directAccessGrantsEnabled": true},
               {"clientId": "trivet", "publicClient": true, "directAccessGrantsEnabled": true,
@@ -44,7 +45,7 @@ final class Keycloak implements AutoCloseable {
                 {"name": "audience", "protocol": "openid-connect", "protocolMapper": "oidc-audience-mapper",
                  "config": {"included.custom.audience": "trivet", "access.token.claim": "true"}},
                 {"name": "groups", "protocol": "openid-connect", "protocolMapper": "oidc-group-membership-mapper",
-                 "config": {"claim.name": "groups", "full.path": "false", "access.token.claim": "true"}}]}]}
+                 "config": {"claim.name": "groups", "full.path": "true", "access.token.claim": "true"}}]}]}
             """;
 
     private final HttpClient http =

@@ -39,12 +39,12 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class SignInIT {
     private static final Pattern JWT = Pattern.compile("eyJ[\\w-]+\\.eyJ");
-    private static final String SIGNED_IN = "ann · shop, client · ads, operator · Sign out";
     private static final String USERS = """
             {"users": [
-              {"name": "shop", "role": "client", "read": ["shop/"], "write": ["shop/"], "oidc_groups": ["shop"]},
-              {"name": "ads", "role": "operator", "read": ["ads/"], "write": ["ads/"], "oidc_groups": ["ads"]},
-              {"name": "guest", "role": "client", "oidc_groups": ["other::ads"]}]}
+              {"name": "shop", "role": "client", "read": ["shop/"], "write": ["shop/"], "oidc_groups": ["/shop"]},
+              {"name": "ads", "role": "operator", "read": ["ads/"], "write": ["ads/"], "oidc_groups": ["/ads"]},
+              {"name": "guest", "role": "client", "oidc_groups": ["other::/ads"]},
+              {"name": "admins", "role": "operator", "oidc_groups": ["/platform", "platform"]}]}
             """;
 
     @TempDir
@@ -119,13 +119,23 @@ final class SignInIT {
         assertThat(page.locator(".changes li")).hasCount(2);
 
         Page tab = open("/");
-        assertThat(tab.locator("#user")).hasText(SIGNED_IN);
+        assertThat(tab.locator("#user")).hasText("ann");
         assertNotEquals(tokenOf(page), tokenOf(tab));
         assertEquals("{\"trivet-has-signed-in\":\"true\"}", tab.evaluate("JSON.stringify(localStorage)"));
 
         tab.click("#user");
+        // As a member of /ads/platform, Ann must not get the user "admins".
+        assertThat(tab.locator("#user-menu li")).hasText(new String[] {"shop, client", "ads, operator"});
+        new ConsoleScreen(tab).screenshot("user-menu");
+        tab.click("#sign-out");
         assertThat(tab.locator("#sign-in")).isVisible();
+        assertThat(tab.locator("#token-input")).isHidden();
+        new ConsoleScreen(tab).screenshot("sign-in");
         assertEquals(0, tab.evaluate("sessionStorage.length + localStorage.length"));
+
+        page.click("#user");
+        page.click("#switch-account");
+        assertThat(page.locator("#password")).isVisible();
     }
 
     @Test
@@ -183,9 +193,10 @@ final class SignInIT {
         assertTrue(ofWiki.text().contains("'aud'"), ofWiki.text());
 
         Page page = open("/");
+        page.click("#token-form summary");
         page.fill("#token-input", keycloak.token("other", "trivet"));
         page.press("#token-input", "Enter");
-        assertThat(page.locator("#user")).hasText("other::ann · guest, client · Sign out");
+        assertThat(page.locator("#user")).hasText("other::ann");
     }
 
     @Test
@@ -242,7 +253,7 @@ final class SignInIT {
         Page page = open(path);
         page.click("#sign-in");
         enterPassword(page);
-        assertThat(page.locator("#user")).hasText(SIGNED_IN);
+        assertThat(page.locator("#user")).hasText("ann");
         return page;
     }
 

@@ -6,8 +6,9 @@ const TIMEOUT_MILLIS = 10000;
 const USUAL_LIFETIME_SECONDS = 300;
 const REDIRECT_URI = `${location.origin}/`;
 
-/** Leaves this page for the provider's. A silent attempt returns at once, also if the provider has no session. */
-export async function startSignIn(provider, isSilent) {
+/** Leaves this page for the provider's. The prompt "none" returns at once, and "login" lets the person choose another account. */
+export async function startSignIn(provider, prompt) {
+  const isSilent = prompt === "none";
   if (!isSecureContext) {
     throw new Error("A sign-in needs HTTPS. Open the console with https://.");
   }
@@ -16,7 +17,7 @@ export async function startSignIn(provider, isSilent) {
   Object.entries({
     response_type: "code", client_id: provider.client_id, scope: provider.scope, redirect_uri: REDIRECT_URI, state,
     code_challenge: base64Url(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(verifier))),
-    code_challenge_method: "S256", ...(isSilent && { prompt: "none" }),
+    code_challenge_method: "S256", ...(prompt && { prompt }),
   }).forEach(([name, value]) => url.searchParams.set(name, value));
   sessionStorage.setItem(ATTEMPT_STORAGE_KEY, JSON.stringify({ provider, state, verifier, isSilent, place: location.hash }));
   location.assign(url);

@@ -75,10 +75,14 @@ export function promptForToken(refusal, provider) {
       message.textContent = [refusal, providerProblem].filter(Boolean).join(" ");
       message.hidden = message.textContent === "";
     };
-    const signIn = (isSilent) => startSignIn(provider, isSilent).catch(noteProblem).then(showProblems);
+    const signIn = (prompt) => startSignIn(provider, prompt).catch(noteProblem).then(showProblems);
     showProblems();
     byId("sign-in").hidden = provider === undefined;
-    byId("sign-in").onclick = () => signIn(false);
+    // After a refusal, the provider's session would only bring back the same account.
+    byId("sign-in").onclick = () => signIn(session().token && "login");
+    byId("token-form").open = provider === undefined;
+    byId("token-form").firstElementChild.hidden = provider === undefined;
+    byId("token-submit").classList.toggle("primary", provider === undefined);
     dialog.addEventListener("close", () => {
       if (input.value.trim() !== "") {
         keep({ token: input.value.trim() });
@@ -91,10 +95,16 @@ export function promptForToken(refusal, provider) {
     dialog.showModal();
     // A page that has just come from the provider must not go back by itself, or it could do so for ever.
     if (provider && !session().token && !isAnswerOfProvider && localStorage.getItem(HAS_SIGNED_IN_STORAGE_KEY)) {
-      signIn(true);
+      signIn("none");
     }
   });
   return pendingPrompt;
+}
+
+/** A pasted token has no provider, so the dialog then asks for another. */
+export async function switchAccount() {
+  const { provider } = session();
+  return provider ? startSignIn(provider, "login") : signOut();
 }
 
 export function signOut() {

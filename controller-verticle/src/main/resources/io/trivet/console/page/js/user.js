@@ -1,8 +1,9 @@
 // The user of this page. The page hides what the user may not do; the controller enforces it.
 
 import { json } from "./api.js";
-import { setText } from "./dom.js";
-import { signOut, tokenChanges } from "./session.js";
+import { byId, h, setText, show } from "./dom.js";
+import { signOut, switchAccount, tokenChanges } from "./session.js";
+import { toast } from "./toast.js";
 
 const RETRY_MILLIS = 1000;
 
@@ -12,9 +13,12 @@ export async function signIn(store, button, note) {
     const { users, person, authenticated_by: method } = await json("/v1/whoami");
     const hasToken = method !== "certificate";
     button.hidden = method === "none";
-    button.disabled = !hasToken;
-    const labels = users.map(({ name, role }) => `${name}, ${role}`);
-    setText(button, [person, ...labels, hasToken && "Sign out"].filter(Boolean).join(" · "));
+    setText(button, person ?? users[0].name);
+    const item = (id, text, onclick) => hasToken && h("button", { class: "quiet", id, type: "button", onclick }, text);
+    show(byId("user-menu"),
+      h("ul", { "aria-label": "Your teams" }, users.map(({ name, role }) => h("li", {}, `${name}, ${role}`))),
+      item("switch-account", "Switch account", () => switchAccount().catch((failure) => toast(failure.message))),
+      item("sign-out", "Sign out", signOut));
     const all = (action) => [...new Set(users.flatMap((each) => each[action]))];
     return { users, read: all("read"), write: all("write") };
   }
@@ -33,7 +37,6 @@ export async function signIn(store, button, note) {
   }
   note.hidden = true;
   store.set("user", user);
-  button.addEventListener("click", signOut);
   tokenChanges.addEventListener("change", reloadForAnotherUser);
   store.on(["connection"], () => ["live", "refused"].includes(store.get("connection")) && reloadForAnotherUser());
   return user;
