@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("d3365dd68a000ea2", digest("--seeds", "32"));
+        assertEquals("559c2f9092bca3ff", digest("--seeds", "32"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("be10956f63ebd338", digest("--seeds", "10", "--watch"));
+        assertEquals("9739df85ffdf8127", digest("--seeds", "10", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("70b362019e599d7b", digest("--seeds", "5", "--transactions"));
+        assertEquals("0e35cbd1f75e11fe", digest("--seeds", "5", "--transactions"));
     }
 }

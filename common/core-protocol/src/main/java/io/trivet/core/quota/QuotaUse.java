@@ -37,6 +37,10 @@ public record QuotaUse(long keys, long bytes, long historyBytes, long deletedKey
         return combine(NONE, Math::max);
     }
 
+    public QuotaUse atMost(QuotaUse other) {
+        return combine(other, Math::min);
+    }
+
     private QuotaUse combine(QuotaUse other, LongBinaryOperator operator) {
         return new QuotaUse(
                 operator.applyAsLong(keys, other.keys),

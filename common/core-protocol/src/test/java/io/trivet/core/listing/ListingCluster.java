@@ -164,6 +164,11 @@ final class ListingCluster implements ListingTransport, WorkerClient {
             }
 
             @Override
+            public WorkerHealth health() {
+                return health;
+            }
+
+            @Override
             public List<QuotaStatus> quotas() {
                 return quotas;
             }

@@ -3,18 +3,23 @@ package io.trivet.core.listing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.trivet.core.consensus.protocol.ConsensusSettings;
 import io.trivet.core.consensus.protocol.OperationRequest;
+import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.consensus.replica.ConsensusFixtures;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation.Action;
 import io.trivet.core.data.Precondition;
 import io.trivet.core.data.TransactionStep;
+import io.trivet.core.history.HistoryRule;
+import io.trivet.core.history.HistoryRules;
 import io.trivet.core.quota.PartitionUse;
 import io.trivet.core.quota.QuotaStatus;
 import io.trivet.core.quota.QuotaUse;
 import io.trivet.core.quota.counting.LaneQuotas;
 import io.trivet.core.routing.GatewayRequest;
 import io.trivet.core.routing.GatewayResult;
+import io.trivet.core.topology.DiskLevel;
 import io.trivet.core.topology.Quota;
 import io.vertx.core.Future;
 import java.util.List;
@@ -155,6 +160,54 @@ class QuotaCountTest {
 
     private long deletedKeys(Quota quota) {
         return quotas.report(cluster.lane(0)).get(quota.prefix()).get(0).use().deletedKeys();
+    }
+
+    @Test
+    void overdueTombstonesDoNotCountWhileAReplicaIsDownAndTheDisksHaveRoom() {
+        int graceSeconds = (int) (ConsensusSettings.DEFAULT.times().retention().purgeGraceMillis() / 1_000);
+        reportAfter(1);
+        loseWorker2(DiskLevel.OK);
+        deleteNewKey("q/a");
+        assertEquals(counted(0, 0, 1), reportAfter(graceSeconds / 2));
+        deleteNewKey("q/b");
+        assertEquals(counted(0, 0, 1), reportAfter(graceSeconds / 2 + 1), "Only q/b is recent.");
+
+        loseWorker2(DiskLevel.LOW);
+        assertEquals(counted(0, 0, 2), report());
+
+        cluster.health = WorkerHealth.ALL_HEALTHY;
+        assertEquals(counted(0, 0), reportAfter(graceSeconds), "The worker is back, but nothing is purged yet.");
+    }
+
+    @Test
+    void theHistoryOfADeletedKeyAgesWhileAReplicaIsDown() {
+        HistoryRules rules = new HistoryRules(1, List.of(new HistoryRule(PREFIX, 10, 60_000, 0, 60_000)));
+        cluster.lane(0).activeLeader(0).orElseThrow().cache().updateMetadata(rules::installIn);
+        reportAfter(1);
+        loseWorker2(DiskLevel.OK);
+        deleteNewKey("q/a");
+        assertTrue(reportAfter(30).use().historyBytes() > 0);
+        assertEquals(0, reportAfter(60).use().historyBytes());
+    }
+
+    private void loseWorker2(DiskLevel others) {
+        cluster.isLost = message -> message.to() == 2;
+        cluster.health = new WorkerHealth() {
+            @Override
+            public boolean hasDatabase(int worker) {
+                return worker != 2;
+            }
+
+            @Override
+            public DiskLevel disk(int worker) {
+                return others;
+            }
+        };
+    }
+
+    private void deleteNewKey(String key) {
+        cluster.put(key, "1");
+        cluster.write(key, new Action.Delete());
     }
 
     @Test

@@ -72,7 +72,15 @@ final class ListMutants {
             Mutant.of(
                     "stored-time-needs-comparison: a list leaves out a value that an orphan renews",
                     Scenario.RENEWAL_IN_ORPHAN,
-                    in("LeaderMaintenance").replace("antiEntropy.hasRemovedOrphans()", "true")),
+                    in("LeaderMaintenance").replace("restamp.covers(now)", "true")),
+            Mutant.of(
+                    "stored-time-needs-comparison: a leader only pretends to restamp the expiring values",
+                    Scenario.LIST_WITHOUT_A_REPLICA,
+                    in("ExpiringValueRestamp").replace("queue.overwriteOrphan()", "Future.<Void>succeededFuture()")),
+            Mutant.of(
+                    "stored-time-needs-comparison: a list needs a tombstone for each value while a replica is down",
+                    Scenario.LIST_WITHOUT_A_REPLICA,
+                    in("LeaderMaintenance").remove("|| restamp.covers(now)")),
             Mutant.of(
                     "stored-time-needs-comparison: a list overlooks the orphan of a leader in between",
                     Scenario.ORPHAN_BETWEEN_BALLOTS,

@@ -83,6 +83,27 @@ final class ExpiryScenarios {
         return script.requireAbsent(A);
     }
 
+    /** As above, but B has time to restamp the values. It then needs no tombstones, although A stays away. */
+    static Optional<String> listWithoutAReplica() {
+        ExpiryScenarios script = new ExpiryScenarios();
+        ScriptedCluster cluster = script.cluster;
+        cluster.drop(isolate(A));
+        cluster.worker(A).execute(0, script.key, new Operation.Action.Touch(10 * TTL_MILLIS));
+        cluster.run(10);
+        cluster.worker(A).restart();
+        cluster.lead(B);
+        cluster.run(TTL_MILLIS / 2);
+        List<String> values = script.listLater(B, TTL_MILLIS);
+        if (!List.of().equals(values)
+                || cluster.worker(B).storedRow(script.key).orElseThrow().isTombstone()) {
+            return Optional.of("a list has written a tombstone for each expired value, or has returned " + values);
+        }
+        cluster.drop(isolate(B));
+        cluster.lead(A);
+        cluster.lead(A);
+        return script.requireAbsent(A);
+    }
+
     /** A leads between two ballots of B, and its touch reaches only A. B lists the keys, and then A leads again. */
     static Optional<String> orphanBetweenBallots() {
         ExpiryScenarios script = new ExpiryScenarios();

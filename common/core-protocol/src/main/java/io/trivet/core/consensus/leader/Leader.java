@@ -132,6 +132,11 @@ public final class Leader {
         return maintenance.tombstoneCount();
     }
 
+    /** Whether tombstones may be overdue because a replica is or was missing. */
+    public boolean hasPurgeBacklog() {
+        return maintenance.hasPurgeBacklog();
+    }
+
     public Leadership leadership() {
         return leadership;
     }

@@ -46,6 +46,8 @@ final class ExpirySweep {
     private long nextSweepMillis;
     private long nextRenewalMillis;
     private boolean hasRenewed;
+    private boolean missesReplica;
+    private boolean lastSweepMissedReplica = true;
 
     ExpirySweep(
             Leadership leadership, KeyCache cache, SentKeyFilter sentKeys, AntiEntropy antiEntropy, ScanPacer pacer) {
@@ -70,6 +72,7 @@ final class ExpirySweep {
             tombstonesLeft = 0;
             workMillis = 0;
             hasRenewed = false;
+            missesReplica = false;
         }
         long leftBefore = tombstonesLeft;
         raises.clear();
@@ -97,7 +100,13 @@ final class ExpirySweep {
         return Math.max(tombstonesLeft, tombstonesLeftByLastSweep);
     }
 
+    /** Stays true until a whole sweep has had all replicas. */
+    boolean hasBacklog() {
+        return missesReplica || lastSweepMissedReplica;
+    }
+
     private void finish() {
+        lastSweepMissedReplica = missesReplica;
         tombstonesLeftByLastSweep = tombstonesLeft;
         long restMillis = leadership.settings().times().maintenance().sweeps().millisAfter(workMillis);
         nextSweepMillis = leadership.nowMillis() + Math.min(restMillis, TombstonePurge.graceMillis(leadership));
@@ -119,6 +128,12 @@ final class ExpirySweep {
         }
         // The watermark for the newest tombstone covers most older ones, which then need no write of their own.
         Collections.reverse(tombstones);
+        // Each page would otherwise wait for the missing replica, and renew the ballot in vain.
+        if (leadership.proposer().replicas().count(leadership.env().client()::isUnreachable) > 0) {
+            tombstonesLeft += tombstones.size();
+            tombstones.clear();
+            missesReplica = true;
+        }
         return FutureSequence.forEachInBatches(expired, atATime / MIN_CONCURRENT_KEYS, this::expire)
                 .compose(done -> renewBallotIfNeeded(tombstones))
                 .compose(done -> FutureSequence.forEachInBatches(tombstones, atATime, each -> purgeOrCount(due, each)));
@@ -159,6 +174,7 @@ final class ExpirySweep {
         // If the purge fails, for example because a replica is down, the next sweep tries again.
         return listAllReplicas(due)
                 .compose(isEverywhere -> compareAllReplicas(tombstone).map(isEverywhere))
+                .onFailure(cause -> missesReplica = true)
                 .compose(isEverywhere -> new TombstonePurge(
                                 leadership, cache, sentKeys, raises, tombstone.key(), tombstone.stamp())
                         .run(isEverywhere.test(tombstone)))

@@ -4,21 +4,26 @@ import io.trivet.core.FutureSequence;
 import io.trivet.core.consensus.leader.Leader;
 import io.trivet.core.consensus.protocol.KeyInDoubtException;
 import io.trivet.core.consensus.protocol.ReplicaStorage;
+import io.trivet.core.consensus.protocol.WorkerHealth;
 import io.trivet.core.consensus.tracking.WriteObservers;
 import io.trivet.core.data.Bytes;
 import io.trivet.core.data.KeySpan;
 import io.trivet.core.data.KeyState;
 import io.trivet.core.data.ListedKey;
+import io.trivet.core.data.PartitionMetadata;
 import io.trivet.core.data.Row;
 import io.trivet.core.data.ScannedKey;
+import io.trivet.core.history.HistoryRules;
 import io.trivet.core.quota.PartitionUse;
 import io.trivet.core.quota.QuotaAllowance;
 import io.trivet.core.quota.QuotaRule;
 import io.trivet.core.quota.QuotaStatus;
 import io.trivet.core.quota.QuotaUse;
+import io.trivet.core.topology.DiskLevel;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /**
  * Knows the use of one prefix in one partition, for as long as no other leader can have written. It counts the stored
@@ -33,8 +38,13 @@ final class PrefixCounter implements WriteObservers.Observer {
     private final Leader leader;
     private final int generation;
     private final Bytes prefix;
+    private final HistoryRules.Cache historyRules = new HistoryRules.Cache();
     private Optional<QuotaAllowance> allowance = Optional.empty();
-    private Count last = new Count();
+    private Count last;
+
+    /** The overdue tombstones that the last report could leave out. */
+    private QuotaUse excused = QuotaUse.NONE;
+
     private Optional<Count> running = Optional.empty();
     private long turn = Long.MIN_VALUE;
     private long queryMillis;
@@ -44,6 +54,7 @@ final class PrefixCounter implements WriteObservers.Observer {
         this.leader = leader;
         this.generation = leader.observers().generation();
         this.prefix = prefix;
+        this.last = new Count();
         leader.observers().add(this);
     }
 
@@ -66,7 +77,29 @@ final class PrefixCounter implements WriteObservers.Observer {
         if (rule() == QuotaRule.NONE) {
             endAllowance();
         }
-        return new PartitionUse(last.use, isCounted());
+        return new PartitionUse(isCounted() ? last.use.minus(excuse()) : last.use, isCounted());
+    }
+
+    /**
+     * A purge needs all replicas, so a team can do nothing about the tombstones that wait for a worker. They do not
+     * count while the disks have room. Once their backlog is purged, no further tombstone is excused.
+     */
+    private QuotaUse excuse() {
+        QuotaUse overdue = last.recent.overdueIn(last.use, leader.leadership().wallClockMillis());
+        excused = lacksReplica() || leader.hasPurgeBacklog() ? overdue : overdue.atMost(excused);
+        return anyReplica(worker -> health().disk(worker) != DiskLevel.OK) ? QuotaUse.NONE : excused;
+    }
+
+    private boolean lacksReplica() {
+        return anyReplica(worker -> !health().hasDatabase(worker));
+    }
+
+    private boolean anyReplica(IntPredicate condition) {
+        return leader.leadership().config().replicas().count(condition) > 0;
+    }
+
+    private WorkerHealth health() {
+        return leader.leadership().env().client().health();
     }
 
     private QuotaRule rule() {
@@ -125,27 +158,33 @@ final class PrefixCounter implements WriteObservers.Observer {
     public void onReplacing(Bytes key, Row row) {
         if (key.startsWith(prefix)) {
             // The leader does not know a key while it repairs it. Such a row changes nothing.
-            QuotaUse after = QuotaUse.of(key, row.state());
-            add(key, after.minus(knownUse(key).orElse(after)));
+            Optional<ListedKey> after = Optional.of(ListedKey.withHistory(key, row.state()));
+            replace(key, knownOr(key, after), after);
         }
     }
 
     @Override
     public void onPurged(Bytes key, Row tombstone) {
         if (key.startsWith(prefix)) {
-            add(key, QuotaUse.NONE.minus(QuotaUse.of(key, tombstone.state())));
+            replace(key, Optional.of(ListedKey.withHistory(key, tombstone.state())), Optional.empty());
         }
     }
 
-    private void add(Bytes key, QuotaUse change) {
-        allowance.ifPresent(used -> used.onChange(key, change));
-        last.add(key, change);
-        running.ifPresent(count -> count.add(key, change));
+    private void replace(Bytes key, Optional<ListedKey> before, Optional<ListedKey> after) {
+        allowance.ifPresent(used -> used.onChange(key, useOf(after).minus(useOf(before))));
+        last.replace(key, before, after);
+        running.ifPresent(count -> count.replace(key, before, after));
     }
 
-    private Optional<QuotaUse> knownUse(Bytes key) {
-        Optional<QuotaUse> use = leader.cache().knownRow(key).map(row -> QuotaUse.of(key, row.state()));
-        return leader.cache().isKnown(key) ? Optional.of(use.orElse(QuotaUse.NONE)) : Optional.empty();
+    private static QuotaUse useOf(Optional<ListedKey> row) {
+        return row.map(QuotaUse::of).orElse(QuotaUse.NONE);
+    }
+
+    /** Returns empty for a key that is known to have no row. */
+    private Optional<ListedKey> knownOr(Bytes key, Optional<ListedKey> ifUnknown) {
+        return leader.cache().isKnown(key)
+                ? leader.cache().knownRow(key).map(row -> ListedKey.withHistory(key, row.state()))
+                : ifUnknown;
     }
 
     Future<Void> count(ReplicaStorage storage) {
@@ -182,12 +221,24 @@ final class PrefixCounter implements WriteObservers.Observer {
                 item -> leader.cache().expire(item.key()).<Void>mapEmpty().recover(KeyInDoubtException::skip));
     }
 
-    private static long expiryOf(ListedKey item) {
-        return item.metadata().isPresent() ? item.expiresAt() : KeyState.NEVER;
+    /** Usually a purge drops the aged history of a deleted key, but no purge runs without all replicas. */
+    private long expiryOf(ListedKey item) {
+        if (item.metadata().isPresent()) {
+            return item.expiresAt();
+        } else if (item.historyBytes() == 0 || !lacksReplica()) {
+            return KeyState.NEVER;
+        }
+        return historyRules
+                .of(PartitionMetadata.of(leader.cache().knownRow(PartitionMetadata.KEY)))
+                .covering(item.key())
+                .map(rule -> item.metadata().writtenAt() + rule.ageMillis())
+                .orElse(KeyState.NEVER);
     }
 
     /** One count of the stored rows, together with the later writes of the keys that it has passed. */
     private final class Count {
+        private final RecentTombstones recent = new RecentTombstones(
+                leader.leadership().settings().times().retention().purgeGraceMillis());
         private Optional<KeySpan> uncounted = Optional.empty();
         private QuotaUse use = QuotaUse.NONE;
         private long exactUntil;
@@ -196,8 +247,8 @@ final class PrefixCounter implements WriteObservers.Observer {
         Future<Optional<KeySpan>> addPage(ReplicaStorage.ListPage page) {
             for (ScannedKey item : page.items()) {
                 // The stored row may not be chosen yet, and a list gives no size for a key with an intent.
-                QuotaUse stored = item instanceof ListedKey listed ? QuotaUse.of(listed) : QuotaUse.NONE;
-                use = use.plus(knownUse(item.key()).orElse(stored));
+                Optional<ListedKey> stored = item instanceof ListedKey listed ? Optional.of(listed) : Optional.empty();
+                knownOr(item.key(), stored).ifPresent(row -> add(row, QuotaUse.of(row)));
             }
             List<ListedKey> listed = page.listedKeys();
             listed.forEach(item -> exactUntil = Math.min(exactUntil, expiryOf(item)));
@@ -206,11 +257,17 @@ final class PrefixCounter implements WriteObservers.Observer {
             return deleteExpired(listed).map(uncounted);
         }
 
-        void add(Bytes key, QuotaUse change) {
+        void replace(Bytes key, Optional<ListedKey> before, Optional<ListedKey> after) {
             exactUntil = 0;
             if (uncounted.filter(span -> span.contains(key)).isEmpty()) {
-                use = use.plus(change);
+                before.ifPresent(row -> add(row, QuotaUse.NONE.minus(QuotaUse.of(row))));
+                after.ifPresent(row -> add(row, QuotaUse.of(row)));
             }
+        }
+
+        private void add(ListedKey row, QuotaUse change) {
+            use = use.plus(change);
+            recent.add(row, change, leader.leadership().wallClockMillis());
         }
     }
 }
