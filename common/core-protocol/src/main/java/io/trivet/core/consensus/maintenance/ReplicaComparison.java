@@ -33,6 +33,10 @@ final class ReplicaComparison {
     /** A digest costs a replica much less for each row than a page of keys. */
     private static final int PAGES_PER_RANGE = 4;
 
+    private static final int MIN_BATCH_KEYS = 16;
+    private static final int MAX_BATCH_KEYS = 64;
+    private static final long QUICK_BATCH_MILLIS = 100;
+
     private final Leadership leadership;
     private final ScanThrottle throttle;
     private final Proposer proposer;
@@ -40,6 +44,7 @@ final class ReplicaComparison {
     private final Function<Bytes, Future<Void>> onDifference;
     private OptionalInt distrustedEpoch = OptionalInt.empty();
     private long scanMillis;
+    private int batchKeys = MIN_BATCH_KEYS;
     private Future<Void> lastRetry = Future.succeededFuture();
 
     ReplicaComparison(
@@ -143,8 +148,24 @@ final class ReplicaComparison {
     /** Compares the pages as far as all of them reach. Returns the key at which the next pages start. */
     private Future<Optional<Bytes>> compare(List<KeyPage> pages) {
         Optional<Bytes> last = KeyPage.commonEnd(pages);
-        return FutureSequence.forEachInBatches(differingKeys(pages, last, distrustedEpoch), this::passOn)
+        return FutureSequence.repeat(differingKeys(pages, last, distrustedEpoch), this::passOnBatch)
                 .map(last.map(Bytes::successor));
+    }
+
+    /**
+     * Returns the keys that are left. All lists wait for a verification, and one busy group can differ in very many
+     * keys. So its batches grow while they are quick, which they are not with large rows or on a busy node.
+     */
+    private Future<Optional<List<Bytes>>> passOnBatch(List<Bytes> keys) {
+        int count = Math.min(batchKeys, keys.size());
+        long startMillis = leadership.nowMillis();
+        return FutureSequence.forEachConcurrently(keys.subList(0, count), this::passOn)
+                .map(done -> {
+                    boolean grows =
+                            !leadership.isVerified() && leadership.nowMillis() - startMillis < QUICK_BATCH_MILLIS;
+                    batchKeys = Math.clamp(grows ? 2 * count : count / 2, MIN_BATCH_KEYS, MAX_BATCH_KEYS);
+                    return Optional.of(keys.subList(count, keys.size())).filter(left -> !left.isEmpty());
+                });
     }
 
     /** Concurrent reads of large rows can overflow a replica's send queue, so failed keys are retried one by one. */
