@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class ConcurrentHistoryRulesTest {
     private static final BackupResponse DONE = BackupResponse.of(BackupResponse.Status.DONE);
 
-    private final HttpTestServer server = new HttpTestServer();
+    private final HttpTestServer server = new HttpTestServer().withAllWorkersUp();
     private final CompletableFuture<Void> reached = new CompletableFuture<>();
     private final CompletableFuture<Void> released = new CompletableFuture<>();
 

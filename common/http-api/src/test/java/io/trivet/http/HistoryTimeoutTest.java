@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each test has its own server, because its delayed reads outlive it. */
 class HistoryTimeoutTest {
-    private final HttpTestServer server = new HttpTestServer();
+    private final HttpTestServer server = new HttpTestServer().withAllWorkersUp();
 
     @AfterEach
     void close() {

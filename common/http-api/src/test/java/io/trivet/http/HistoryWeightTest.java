@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HistoryWeightTest {
-    private final HttpTestServer server = new HttpTestServer();
+    private final HttpTestServer server = new HttpTestServer().withAllWorkersUp();
 
     @AfterEach
     void close() {
@@ -38,7 +38,8 @@ class HistoryWeightTest {
     void twoWritesWithHistoriesKeepNoSmallRequestWaiting(String target) {
         String deletes = """
                 {"operations": [{"op": "delete", "key": "kept/1"}, {"op": "delete", "key": "kept/2"}]}""";
-        try (HttpTestServer oneAtATime = new HttpTestServer(TestSettings.with(new Capacity(1, 16 << 20, 100)));
+        try (HttpTestServer oneAtATime =
+                        new HttpTestServer(TestSettings.with(new Capacity(1, 16 << 20, 100))).withAllWorkersUp();
                 RawHttpClient writer = oneAtATime.connect()) {
             oneAtATime.put("/v1/history-rules?prefix=kept/", "").is(200);
             // The first request makes the gateway read the rules.

@@ -36,6 +36,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
+import java.util.Set;
 
 /** Runs a real HTTP server and a real gateway against in-memory workers. */
 final class HttpTestServer implements AutoCloseable {
@@ -282,6 +283,12 @@ final class HttpTestServer implements AutoCloseable {
         byte[] request = Arrays.copyOf(bytes, bytes.length + body.length);
         System.arraycopy(body, 0, request, bytes.length, body.length);
         return request;
+    }
+
+    /** By default, w4 is down, so the cluster refuses new history rules. */
+    HttpTestServer withAllWorkersUp() {
+        cluster.down = Set.of();
+        return this;
     }
 
     @Override

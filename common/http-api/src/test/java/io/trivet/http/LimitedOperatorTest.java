@@ -25,9 +25,10 @@ final class LimitedOperatorTest {
     private static final User READ_ONLY = SampleUsers.user("read-only", UserRole.OPERATOR, List.of(""), List.of());
     private static final UserDirectory USERS = SampleUsers.directory(List.of(LIMITED, OPERATOR, READ_ONLY));
     private static final HttpTestServer SERVER = new HttpTestServer(
-            TestSettings.API,
-            TestSettings.WATCH,
-            new Authenticator(Optional.empty(), Optional.of(() -> USERS), Optional.empty(), () -> 0));
+                    TestSettings.API,
+                    TestSettings.WATCH,
+                    new Authenticator(Optional.empty(), Optional.of(() -> USERS), Optional.empty(), () -> 0))
+            .withAllWorkersUp();
 
     @AfterAll
     static void close() {

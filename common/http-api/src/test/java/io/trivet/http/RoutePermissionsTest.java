@@ -39,7 +39,7 @@ final class RoutePermissionsTest {
     private static final Authenticator AUTHENTICATOR =
             new Authenticator(Optional.empty(), Optional.of(() -> USERS), Optional.empty(), () -> 0);
     private static final HttpTestServer SERVER =
-            new HttpTestServer(TestSettings.API, TestSettings.WATCH, AUTHENTICATOR);
+            new HttpTestServer(TestSettings.API, TestSettings.WATCH, AUTHENTICATOR).withAllWorkersUp();
     private static final Map<Bytes, KeyState> STORED = new HashMap<>();
 
     /** Each line has a rule, a method, a target and an optional body. */

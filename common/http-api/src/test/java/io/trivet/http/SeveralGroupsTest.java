@@ -48,13 +48,14 @@ final class SeveralGroupsTest {
             known.byOidcNames("1", Set.of(token.split(","))),
             "oidc",
             Optional.empty(),
-            Optional.of(new Identity.Person("1", "ann"))));
+            Optional.of(new Identity.Person("1", "ann", Set.of()))));
     private final Authenticator authenticator =
             new Authenticator(Optional.empty(), Optional.of(() -> users), Optional.of(verifier), () -> 0);
     private final HttpTestServer server = new HttpTestServer(
-            TestSettings.with(new Capacity(100, 16 << 20, CONNECTIONS)),
-            new WatchSettings(8, 1 << 20, 10_000),
-            authenticator);
+                    TestSettings.with(new Capacity(100, 16 << 20, CONNECTIONS)),
+                    new WatchSettings(8, 1 << 20, 10_000),
+                    authenticator)
+            .withAllWorkersUp();
     private final List<RawHttpClient> open = new ArrayList<>();
 
     @AfterEach

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class UndoAfterClockJumpTest {
     private static final long HOUR = 3_600_000;
 
-    private final HttpTestServer server = new HttpTestServer();
+    private final HttpTestServer server = new HttpTestServer().withAllWorkersUp();
 
     @AfterEach
     void close() {

@@ -36,6 +36,10 @@ public interface ClusterInfo {
      */
     PartitionHealth partitionHealth(ClusterMap map);
 
+    default WorkerSet downWorkers() {
+        return map().map(map -> partitionHealth(map).down()).orElse(WorkerSet.empty());
+    }
+
     /** Takes the numbers of under-replicated and unavailable partitions from {@code partitions}. */
     RebalanceProgress progress(PartitionHealth partitions);
 

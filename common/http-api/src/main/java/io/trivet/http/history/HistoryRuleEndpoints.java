@@ -10,8 +10,10 @@ import io.trivet.core.data.Bytes;
 import io.trivet.core.data.Operation;
 import io.trivet.core.history.HistoryRule;
 import io.trivet.core.history.HistoryRules;
+import io.trivet.core.topology.WorkerSet;
 import io.trivet.core.undo.HistoryRuleStore;
 import io.trivet.http.backend.Backend;
+import io.trivet.http.backend.ClusterInfo;
 import io.trivet.http.server.ApiRequest;
 import io.trivet.http.server.ApiResponse;
 import io.trivet.http.server.ProblemException;
@@ -58,10 +60,26 @@ public record HistoryRuleEndpoints(Backend backend, Scheduler scheduler) {
                 .compose(own -> change(prefix, deadline, rules -> {
                     requireRoom(request.caller().user(), rules, prefix);
                     HistoryRule old = rules.covering(prefix).orElse(HistoryRule.DEFAULT);
+                    if (rules.covering(prefix).isEmpty()) {
+                        requireAllWorkers();
+                    }
                     return rules.with(prefix, versions.orElse(old.versions()), ageMillis.orElse(old.ageMillis()));
                 }))
                 .map(rules -> rules.covering(prefix).orElseThrow())
                 .map(rule -> ApiResponse.json(200, HistoryJson.ofRule(rule, scheduler.wallClockMillis())));
+    }
+
+    /** A stored rule that waits for a worker would hold up all other rules (rule new-history-needs-all-replicas). */
+    private void requireAllWorkers() {
+        ClusterInfo cluster = backend.cluster();
+        WorkerSet down =
+                cluster.downWorkers().filter(ClusterLookup.requireMap(cluster).workersWithReplicas()::contains);
+        if (!down.isEmpty()) {
+            throw refusal(
+                    "A history rule for a new prefix needs all workers, but the cluster is waiting for "
+                            + String.join(", ", cluster.namesOf(down)),
+                    "Start or replace the missing worker, and try again.");
+        }
     }
 
     /** One team must not use up the rules of the whole cluster. */

@@ -25,10 +25,11 @@ public record AcksAllWaiter(Backend backend) {
         }
     }
 
-    /** Waits until all replicas have the write or the timeout passes. */
+    /** Waits until all replicas have the write or the timeout passes, but not for a worker that is down. */
     public Future<Acks> awaitAll(Bytes key, RowStamp write, long timeoutMillis) {
         WorkerSet replicas = replicas(key);
-        return awaitAcks(key, write, replicas, replicas.size(), timeoutMillis);
+        int up = replicas.minus(backend.cluster().downWorkers()).size();
+        return awaitAcks(key, write, replicas, Math.max(up, replicas.size() / 2 + 1), timeoutMillis);
     }
 
     /**
