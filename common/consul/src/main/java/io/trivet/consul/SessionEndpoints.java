@@ -19,15 +19,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Serves {@code /v1/session}. */
-record SessionEndpoints(HttpApi.Services services) {
+record SessionEndpoints(HttpApi.Services services, SessionLimit limit) {
     private static final ProblemException GONE =
             new ProblemException(ProblemType.NO_SUCH_LEASE, "The session has ended. Create a new session.");
 
-    private static final int SESSIONS_PER_GROUP = 625;
-    private static final ProblemException TOO_MANY = new ProblemException(
-            ProblemType.LIMIT_EXCEEDED,
-            "You have reached the limit of about 10,000 sessions for each user. Nothing was changed."
-                    + " Destroy sessions. They stop counting 90 s later.");
+    SessionEndpoints(HttpApi.Services services) {
+        this(services, new SessionLimit(services.scheduler()));
+    }
 
     Future<ApiResponse> create(ApiRequest request) {
         ClusterAccess cluster = admit(request);
@@ -38,10 +36,8 @@ record SessionEndpoints(HttpApi.Services services) {
                 .put(ConsulSession.OWNER, request.caller().user().name());
         Action put = new Action.Put(Bytes.utf8(fields.encode()), ApiResponse.JSON, ConsulSession.ttlMillis(fields));
         audit(request, id, put);
-        return cluster.page(ConsulSession.groupOf(id), Bytes.EMPTY, false)
-                .compose(group -> group.items().size() < SESSIONS_PER_GROUP
-                        ? cluster.write(ConsulSession.keyOf(id), put, Precondition.NONE)
-                        : Future.failedFuture(TOO_MANY))
+        return limit.admit(id, cluster)
+                .compose(admitted -> cluster.write(ConsulSession.keyOf(id), put, Precondition.NONE))
                 .map(written -> ConsulDialect.json(200, JsonObject.of("ID", id)));
     }
 
