@@ -47,6 +47,11 @@ final class LoadClients implements AutoCloseable {
             return status == 400 && body.toString().contains("idempotency-key-too-old");
         }
 
+        /** Consul's API answers 500 to overload and to an ended session too. Only the text tells a bug. */
+        boolean isConsulRefusal() {
+            return status == 500 && body.toString().matches("(?s)[^{].*Nothing was changed.*|Outcome unknown: .*");
+        }
+
         /** Returns the results of a batch. A refused batch has none. */
         Stream<JsonObject> results() {
             return isOk()
@@ -93,6 +98,8 @@ final class LoadClients implements AutoCloseable {
     private void count(HttpCall call, Reply reply) {
         if (call.path().equals("/v1/batch") && reply.isOk()) {
             reply.results().forEach(result -> statuses.merge(result.getInteger("status"), 1, Integer::sum));
+        } else if (reply.isConsulRefusal()) {
+            statuses.merge(503, 1, Integer::sum);
         } else if (!(acceptsTooOldIds && reply.isIdTooOld())) {
             statuses.merge(reply.status(), 1, Integer::sum);
         }

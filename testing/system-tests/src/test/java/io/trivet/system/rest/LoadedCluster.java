@@ -32,6 +32,7 @@ public final class LoadedCluster implements AutoCloseable {
     private final DatabaseChecker databases;
     private final LoadClients observer;
     private int runs;
+    private volatile Optional<String> dead = Optional.empty();
 
     /** @param httpOptions say whether the nodes use TLS, and which authority to trust */
     LoadedCluster(LocalTestCluster processes, HttpClientOptions httpOptions) {
@@ -66,7 +67,22 @@ public final class LoadedCluster implements AutoCloseable {
     }
 
     List<Integer> ports() {
-        return processes.nodes().stream().map(NodeUnderTest::port).toList();
+        return processes.nodes().stream()
+                .filter(node -> !dead.equals(Optional.of(node.name())))
+                .map(NodeUnderTest::port)
+                .toList();
+    }
+
+    /** The runs that start meanwhile call only the other workers. */
+    void whileDead(String worker, Runnable steps) {
+        processes.kill(List.of(worker));
+        dead = Optional.of(worker);
+        try {
+            steps.run();
+        } finally {
+            processes.start(List.of(worker));
+            dead = Optional.empty();
+        }
     }
 
     /** Returns one group of each partition, such as {@code @17/}. */
@@ -127,6 +143,11 @@ public final class LoadedCluster implements AutoCloseable {
     /** Also counts values that have expired. */
     long valueBytes(String prefix) {
         return largest("select coalesce(sum(bytes), 0) from entries where starts_with(key, '" + prefix + "')");
+    }
+
+    /** Also counts tombstones. */
+    long rowsOf(String prefix) {
+        return largest("select count(*) from rows where position('" + prefix + "'::bytea in key) = 1");
     }
 
     private long largest(String query) {

@@ -52,7 +52,7 @@ final class QuotaLoads {
     private static ExtremeLoad bounded(String name, Function<String, HttpCall> call) {
         return ExtremeLoad.of(
                 name,
-                run -> underQuota(run, () -> {
+                run -> underQuota(run, QUOTA_BYTES, () -> {
                     Crowd crowd = run.clients().crowd(CLIENTS, () -> call.apply(run.prefix()));
                     floodUntilRefused(run, crowd);
                     long before = run.cluster().databaseBytes();
@@ -67,7 +67,7 @@ final class QuotaLoads {
     private static ExtremeLoad expired(String name, Function<String, JsonObject> operation) {
         return ExtremeLoad.of(
                 name,
-                run -> underQuota(run, () -> {
+                run -> underQuota(run, QUOTA_BYTES, () -> {
                     Crowd crowd =
                             run.clients().crowd(CLIENTS, () -> batch(16, () -> operation.apply(newKey(run.prefix()))));
                     run.clients().floodFor(LoadClients.FLOOD_TIME.multipliedBy(2), crowd);
@@ -89,9 +89,9 @@ final class QuotaLoads {
         });
     }
 
-    private static void underQuota(LoadRun run, Runnable steps) {
+    static void underQuota(LoadRun run, int bytes, Runnable steps) {
         String quota = "/v1/quotas?prefix=" + run.prefix();
-        run.awaitSuccess("PUT " + quota + "&max_bytes=" + QUOTA_BYTES);
+        run.awaitSuccess("PUT " + quota + "&max_bytes=" + bytes);
         for (int port : run.cluster().ports()) {
             TimedWait.until(
                     "waiting for the first count",

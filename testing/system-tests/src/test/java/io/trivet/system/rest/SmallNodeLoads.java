@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 final class SmallNodeLoads {
     static final List<ExtremeLoad> ALL = List.of(
             ExtremeLoad.of("purge-of-a-queue", SmallNodeLoads::purgeOfAQueue),
-            ExtremeLoad.of("transaction-after-full-caches", SmallNodeLoads::transactionAfterFullCaches));
+            ExtremeLoad.of("transaction-after-full-caches", SmallNodeLoads::transactionAfterFullCaches),
+            OutageLoad.LOAD);
 
     private static final int DELETED = 204;
 

@@ -13,6 +13,7 @@ import static io.trivet.system.rest.LoadData.restore;
 import static io.trivet.system.rest.LoadData.someOf;
 
 import io.trivet.system.rest.LoadClients.Crowd;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,20 +27,25 @@ import java.util.stream.Stream;
 /** Loads with thousands of watches, locks or keys, or with the largest values. */
 final class VolumeLoads {
     static final ExtremeLoad LARGEST_VALUES = ExtremeLoad.of("largest-values", VolumeLoads::largestValues);
+    static final ExtremeLoad LOCKS = ExtremeLoad.of("many-locks", VolumeLoads::manyLocks);
+    static final ExtremeLoad MASS_EXPIRY = ExtremeLoad.of("mass-expiry", run -> expireTogether(run, run.prefix()));
 
     static final List<ExtremeLoad> ALL = List.of(
             ExtremeLoad.of("watches-on-new-prefixes", VolumeLoads::watchesOnNewPrefixes),
             ExtremeLoad.of("long-polls", VolumeLoads::longPolls),
-            ExtremeLoad.of("many-locks", VolumeLoads::manyLocks),
+            LOCKS,
+            ExtremeLoad.of("consul-sessions", VolumeLoads::consulSessions),
             ExtremeLoad.of("owned-keys", VolumeLoads::ownedKeys),
             LARGEST_VALUES,
             ExtremeLoad.of("lists-of-new-prefixes", VolumeLoads::listsOfNewPrefixes),
-            ExtremeLoad.of("mass-expiry", run -> expireTogether(run, run.prefix())),
+            MASS_EXPIRY,
             ExtremeLoad.of("mass-expiry-in-a-group", run -> expireTogether(run, run.group())),
             ExtremeLoad.of("several-users", VolumeLoads::severalUsers).essential());
 
     /** This is more than three nodes accept. */
     private static final int WATCHERS = 6_300;
+
+    private static final int CONSUL_PORT_OFFSET = 500;
 
     private VolumeLoads() {}
 
@@ -58,6 +64,28 @@ final class VolumeLoads {
         String query = "?lease=1s&prefix=" + run.prefix();
         run.clients().flood(600, () -> HttpCall.of("POST /v1/locks/" + newKey("job") + query + "&owner=" + noise(512)));
         run.awaitSuccess("GET /v1/locks?prefix=" + run.prefix());
+    }
+
+    private static void consulSessions(LoadRun run) {
+        String session = "{\"TTL\": \"1s\", \"Behavior\": \"delete\", \"LockDelay\": \"0s\"}";
+        run.clients().flood(new Crowd(200, () -> {
+            int port = anyOf(run.cluster().ports()) + CONSUL_PORT_OFFSET;
+            return run.clients()
+                    .send(HttpCall.of("PUT /v1/session/create", session).to(port))
+                    .compose(created -> created.isOk()
+                            ? run.clients()
+                                    .send(acquire(newKey(run.prefix()), created).to(port))
+                            : Future.succeededFuture(created));
+        }));
+        run.awaitSuccess(() ->
+                HttpCall.of("GET /v1/session/list").to(run.cluster().ports().get(0) + CONSUL_PORT_OFFSET));
+    }
+
+    private static HttpCall acquire(String key, LoadClients.Reply session) {
+        return HttpCall.of(
+                "PUT /v1/kv/" + key + "?acquire="
+                        + session.body().toJsonObject().getString("ID"),
+                "x");
     }
 
     private static void ownedKeys(LoadRun run) {
