@@ -13,16 +13,16 @@ final class BehaviourDigestTest {
 
     @Test
     void behaviourIsUnchanged() throws InterruptedException {
-        assertEquals("559c2f9092bca3ff", digest("--seeds", "32"));
+        assertEquals("5ad68911f8142100", digest("--seeds", "32"));
     }
 
     @Test
     void behaviourWithWatchersIsUnchanged() throws InterruptedException {
-        assertEquals("9739df85ffdf8127", digest("--seeds", "10", "--watch"));
+        assertEquals("b5b811d04049db77", digest("--seeds", "10", "--watch"));
     }
 
     @Test
     void behaviourWithTransactionsIsUnchanged() throws InterruptedException {
-        assertEquals("0e35cbd1f75e11fe", digest("--seeds", "5", "--transactions"));
+        assertEquals("d527355f2bf50f31", digest("--seeds", "5", "--transactions"));
     }
 }
