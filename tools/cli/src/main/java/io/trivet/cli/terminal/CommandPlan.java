@@ -19,7 +19,7 @@ public record CommandPlan(boolean isRisky, List<String> lines) {
         return new CommandPlan(isRisky, Stream.concat(lines.stream(), more).toList());
     }
 
-    /** Adds the number of the keys and the first names, unless there is no key. */
+    /** Adds a line that says how many keys there are and names some. If the count is 0, it adds nothing. */
     public CommandPlan andKeys(String heading, long count, List<String> keys) {
         List<String> named = keys.stream().limit(NAMED_KEYS).toList();
         String rest = count > named.size() ? "' and more" : "'";

@@ -50,7 +50,8 @@ public final class Confirmation {
         } else if (!streams.ask("Type '" + word + "' to go on: ").equals(word)) {
             throw refusal("Cancelled. Nothing was changed.");
         } else if (!planner.get().equals(plan)) {
-            throw refusal("The plan is no longer current. Nothing was changed. Run the command again.");
+            throw refusal("The cluster differs now from what this plan showed. Nothing was changed by this command."
+                    + " Run it again to see the new plan.");
         }
     }
 
